@@ -8,8 +8,8 @@ import { join } from 'node:path'
 
 const TASKS = join(import.meta.dirname, '../src/tasks')
 
-/** The lists themselves, and the rooms that all tasks of users' own have in common. */
-const NO_TASKS = ['built-in', 'own']
+/** The lists themselves, what tasks have in common, and what makes tasks of users' own. */
+const NO_TASKS = ['built-in', 'common', 'own']
 
 interface Room {
   /** Of the room; its `index.ts` exports something of that name. */

@@ -57,11 +57,11 @@ function isIn(path: string, folders: readonly string[]): boolean {
   })
 }
 
-/** The tasks that there are, by their folders. `own` is none: it makes tasks of what users bring. */
+/** The tasks that there are, by their folders. `common` is what they share, and `own` makes tasks of what users bring. */
 const tasks = new Set(
   program
     .flatMap(({ path }) => /^src\/tasks\/([^/]+)\//.exec(path)?.[1] ?? [])
-    .filter((name) => name !== 'built-in' && name !== 'own'),
+    .filter((name) => !['built-in', 'common', 'own'].includes(name)),
 )
 
 /** Words of code, and texts that are one word; not those of sentences and URLs. */

@@ -6,7 +6,7 @@
 
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { statusKind } from '../../src/tasks/http/firing/request/error-kind.ts'
+import { statusKind } from '../../src/tasks/common/firing/connecting/error-kind.ts'
 import { HeadMemory } from '../../src/tasks/http/firing/responses/head-memory.ts'
 import { HeldPool } from '../unit/tasks/wire/held-pool.ts'
 import { cutAt, readResponse } from '../unit/tasks/wire/read-response.ts'

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 import { errors } from 'undici'
-import { errorCause, errorKind, onTheWay, statusKind } from '../../../src/tasks/http/firing/request/error-kind.ts'
-import { explainFailure } from '../../../src/tasks/http/language/failure-words.ts'
+import { errorCause, errorKind, onTheWay, statusKind } from '../../../src/tasks/common/firing/connecting/error-kind.ts'
+import { explainFailure } from '../../../src/tasks/common/language/failure-words.ts'
 
 const withCode = (code: string): Error => Object.assign(new Error(code), { code })
 

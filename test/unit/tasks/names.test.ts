@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 import type { LookupAddress } from 'node:dns'
-import { namesOf } from '../../../src/tasks/http/firing/connecting/names.ts'
+import { namesOf } from '../../../src/tasks/common/firing/connecting/names.ts'
 
 const V4 = ['192.0.2.1', '192.0.2.2'].map((address) => ({ address, family: 4 }))
 const V6 = [{ address: '2001:db8::1', family: 6 }]

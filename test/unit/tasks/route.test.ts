@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { addressOf } from '../../../src/tasks/http/firing/connecting/route.ts'
+import { addressOf } from '../../../src/tasks/common/firing/connecting/route.ts'
 
 describe('the address of an origin', () => {
   it('has the port of the scheme only where none is written: 0 is one', () => {

@@ -5,6 +5,7 @@ import type { CredentialSource } from '../../../credentials/credential-source.ts
 import { Keeper } from '../../../credentials/keeper.ts'
 import type { Values } from '../../../suite/templates/text.ts'
 import type { CallLane, CallPort } from '../../calls.ts'
+import { resolveCredentials } from '../../common/firing/connecting/request-credentials.ts'
 import type { FiringContext, FiringInstance } from '../../firing.ts'
 import type { Lane, LaneSink, StepPort } from '../../lane.ts'
 import type { Iteration, TaskResult } from '../../sdk.ts'
@@ -19,7 +20,6 @@ import {
   replaceHeader,
   valuesOfNode,
 } from './request/prepared-request.ts'
-import { resolveCredentials } from './request/request-credentials.ts'
 import { sharingKey } from './request/shared-connections.ts'
 
 /** Those of a suite that has none. */

@@ -1,11 +1,11 @@
 /** The `http` task as load threads fire it. */
 
 import { referencesIn } from '../../../suite/templates/template.ts'
+import { resolveCredentials } from '../../common/firing/connecting/request-credentials.ts'
 import type { TaskFiring } from '../../firing.ts'
 import { HttpTask } from './http-task.ts'
 import { rehearseDrivers } from './load-driver.ts'
 import { type HttpRequestParameters, prepareRequest, valuesOfNode } from './request/prepared-request.ts'
-import { resolveCredentials } from './request/request-credentials.ts'
 
 export const firing = {
   executor: 'async',

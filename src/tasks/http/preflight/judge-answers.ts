@@ -2,8 +2,9 @@
 
 import type { LocalFinding } from '../../../base/finding.ts'
 import { formatMs } from '../../../suite/notation/format.ts'
+import { hardlySeen } from '../../common/preflight/judge-connection.ts'
 import { medianMs } from '../../preflight.ts'
-import type { Failed, RequestSeen, TargetSeen } from './observed.ts'
+import type { RequestSeen, TargetSeen } from './observed.ts'
 
 /** One finding for each request that was sent. */
 export function judgeAnswers({ requests }: TargetSeen): LocalFinding[] {
@@ -13,16 +14,6 @@ export function judgeAnswers({ requests }: TargetSeen): LocalFinding[] {
 const PROXY_WANTS = 'give the proxy credentials that it accepts: `proxy: { url, username, password }`'
 
 type Judged = Pick<LocalFinding, 'level' | 'seen' | 'hint'>
-
-/** A shorter wait is what was left of the time for all checks, and tells nothing of a target. */
-const TELLING_MS = 500
-
-/** What is said of something that was hardly waited for; undefined where there was time. */
-export function hardlySeen(what: string, { code, ms }: Failed): Judged | undefined {
-  if (!/^(PROXY_)?TIMEOUT$/.test(code) || ms >= TELLING_MS) return undefined
-  const seen = `${what} was waited for only ${formatMs(ms)}: this node had no more time for its checks`
-  return { level: 'WARN', seen, hint: 'try again when the node has less to do' }
-}
 
 function judgeRequest(request: RequestSeen): Judged {
   const { method, url, answers, failure, own, timeoutMs } = request

@@ -1,9 +1,9 @@
 /** Looks at HTTP targets before a run. */
 
 import { Deadline } from '../../../system/deadline.ts'
+import { resolveCredentials } from '../../common/firing/connecting/request-credentials.ts'
 import type { TaskProbing } from '../../preflight.ts'
 import { type PreparedRequest, prepareRequest, valuesOfNode } from '../firing/request/prepared-request.ts'
-import { resolveCredentials } from '../firing/request/request-credentials.ts'
 import type { ProbeRequest, ProbeTarget, TargetSeen } from '../preflight/observed.ts'
 import { probeTarget } from './probe-target.ts'
 

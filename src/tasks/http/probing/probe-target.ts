@@ -4,19 +4,12 @@ import { Agent, request as httpRequest } from 'node:http'
 import type { Socket } from 'node:net'
 import { isRedirect } from '../../../suite/answers/redirects.ts'
 import type { Deadline } from '../../../system/deadline.ts'
-import { addressOf, isSecure } from '../firing/connecting/route.ts'
+import { addressOf, isSecure } from '../../common/firing/connecting/route.ts'
+import type { Failed, TlsSeen } from '../../common/preflight/connection-seen.ts'
+import { codeOf, connect, type LookedUp, lookUp, secure, tunnel } from '../../common/probing/connect.ts'
 import { type PreparedRequest, USER_AGENT } from '../firing/request/prepared-request.ts'
 import { HEAD_LIMIT } from '../firing/responses/response-parser.ts'
-import type {
-  AnswerSeen,
-  Failed,
-  ProbeRequest,
-  ProbeTarget,
-  RequestSeen,
-  TargetSeen,
-  TlsSeen,
-} from '../preflight/observed.ts'
-import { codeOf, connect, type LookedUp, lookUp, secure, tunnel } from './connect.ts'
+import type { AnswerSeen, ProbeRequest, ProbeTarget, RequestSeen, TargetSeen } from '../preflight/observed.ts'
 import { statusWhenFired } from './read-when-fired.ts'
 
 /** A request is not sent again once its answers have taken so long together, in milliseconds. */

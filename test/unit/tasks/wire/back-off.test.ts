@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { BackOff } from '../../../../src/tasks/http/firing/wire/back-off.ts'
+import { BackOff } from '../../../../src/tasks/common/firing/connecting/back-off.ts'
 
 describe('the back-off of users', () => {
   const delays = (backOff: BackOff, user: number, failures: number): number[] =>

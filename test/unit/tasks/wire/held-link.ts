@@ -1,6 +1,6 @@
 /** Connections of the wire driver in a test's hands. */
 
-import type { Link, LinkEvents } from '../../../../src/tasks/http/firing/connecting/link.ts'
+import type { Link, LinkEvents } from '../../../../src/tasks/common/firing/connecting/link.ts'
 
 export const EMPTY = Buffer.from('HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n')
 

@@ -1,7 +1,7 @@
 /** A pool whose connections and time are in a test's hands, and which holds itself to what must always hold. */
 
 import assert from 'node:assert/strict'
-import type { LinkGroup } from '../../../../src/tasks/http/firing/connecting/link-group.ts'
+import type { LinkGroup } from '../../../../src/tasks/http/firing/request/link-group.ts'
 import { prepareRequest } from '../../../../src/tasks/http/firing/request/prepared-request.ts'
 import { HeadMemory } from '../../../../src/tasks/http/firing/responses/head-memory.ts'
 import type { PoolClient } from '../../../../src/tasks/http/firing/wire/connection-owner.ts'

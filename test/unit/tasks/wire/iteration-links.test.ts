@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import type { Link } from '../../../../src/tasks/http/firing/connecting/link.ts'
+import type { Link } from '../../../../src/tasks/common/firing/connecting/link.ts'
 import { IterationLinks } from '../../../../src/tasks/http/firing/wire/iteration-links.ts'
 
 /** Notes how it is ended. */

@@ -1,7 +1,7 @@
 /** What cannot be brought about at will with a real server. */
 
 import assert from 'node:assert/strict'
-import type { LinkEvents } from '../../../../src/tasks/http/firing/connecting/link.ts'
+import type { LinkEvents } from '../../../../src/tasks/common/firing/connecting/link.ts'
 import { prepareRequest } from '../../../../src/tasks/http/firing/request/prepared-request.ts'
 import { WireLane } from '../../../../src/tasks/http/firing/wire/wire-lane.ts'
 import { EMPTY, HeldLink } from './held-link.ts'

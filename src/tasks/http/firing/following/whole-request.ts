@@ -1,9 +1,10 @@
 /** Requests that go where an answer said: known to the last octet before it is clear which connection they take. */
 
 import { Unfilled, type Values } from '../../../../suite/templates/text.ts'
+import { serverNameOf } from '../../../common/firing/connecting/route.ts'
 import { isIdempotent } from '../../language/http-parameters.ts'
 import { ByteTemplate } from '../request/byte-template.ts'
-import { optionsOf, type PreparedRequest, serverNameOf } from '../request/prepared-request.ts'
+import { optionsOf, type PreparedRequest } from '../request/prepared-request.ts'
 import {
   type CookiesOf,
   endOfMessage,

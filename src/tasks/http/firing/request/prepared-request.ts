@@ -4,14 +4,15 @@
  */
 
 import { createRequire } from 'node:module'
-import { isIP } from 'node:net'
 import type { SecureContext } from 'node:tls'
 import { VajraError } from '../../../../base/errors.ts'
 import type { Auth } from '../../../../suite/contents/auth-spec.ts'
-import type { Connection, ProxySettings } from '../../../../suite/contents/connection-spec.ts'
+import type { Connection } from '../../../../suite/contents/connection-spec.ts'
 import type { AttachedFiles } from '../../../../suite/contents/file-spec.ts'
 import { RESERVED_HEADERS } from '../../../../suite/notation/reserved-headers.ts'
 import { Unfilled, type Values } from '../../../../suite/templates/text.ts'
+import { proxyOf, type RequestCredentials } from '../../../common/firing/connecting/request-credentials.ts'
+import { type Route, serverNameOf } from '../../../common/firing/connecting/route.ts'
 import type { BodyFormat, SentBody } from '../../language/bodies/sent-body.ts'
 import {
   type Following,
@@ -19,7 +20,6 @@ import {
   isIdempotent,
   type PhaseTimeouts,
 } from '../../language/http-parameters.ts'
-import { addressOf, type ProxyAddress, type Route } from '../connecting/route.ts'
 import { ByteTemplate, compileText, HEADER, isHeaderValue, TARGET } from './byte-template.ts'
 import { prepareBody } from './request-body.ts'
 import { type MessageTemplate, type RequestParts, RequestTemplate } from './request-template.ts'
@@ -43,20 +43,6 @@ export interface HttpRequestParameters extends Connection {
   readonly warmConnections?: number | undefined
   /** Where answers may lead it; nowhere unless given. */
   readonly following?: Following
-}
-
-/** Credentials as they are sent. */
-export interface RequestCredentials {
-  /** Values of headers that are credentials. */
-  readonly headers?: Readonly<Record<string, string>>
-  /** Name and value of a query parameter. */
-  readonly query?: readonly [name: string, value: string]
-  /** What TLS connections are made with, where the client shows a certificate. */
-  readonly secureContext?: SecureContext
-  /** The same for servers that a redirect leads to, which are shown no certificate. */
-  readonly strangersContext?: SecureContext
-  /** Header `proxy-authorization`, where the proxy asks for one. */
-  readonly proxyAuthorization?: string
 }
 
 export interface PreparedRequest extends Route {
@@ -148,10 +134,6 @@ export function prepareRequest(
     connections,
     parts: { method, origin: url.origin, host, path, headers, body, asksProxy, closes: connections === 'perRequest' },
   })
-}
-
-function proxyOf({ url }: ProxySettings, { proxyAuthorization }: RequestCredentials): ProxyAddress {
-  return { ...addressOf(url), authorization: proxyAuthorization }
 }
 
 function finish(request: Omit<PreparedRequest, 'template' | 'message' | 'options'>): PreparedRequest {
@@ -278,10 +260,4 @@ function hostOf(headers: RequestParts['headers']): string | undefined {
 
 function isHost(name: string): boolean {
   return name.toLowerCase() === 'host'
-}
-
-/** Servers prove names, without the dot that a whole one may end with; an address in its place is not sent to them. */
-export function serverNameOf(host: string): string {
-  const name = URL.parse(`https://${host}`)?.hostname.replace(/\.$/, '') ?? ''
-  return isIP(name.replace(/^\[|\]$/g, '')) === 0 ? name : ''
 }

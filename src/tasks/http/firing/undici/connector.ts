@@ -2,9 +2,9 @@
 
 import { connect as connectTcp } from 'node:net'
 import { addressPatience } from '../../../../system/address-patience.ts'
-import { names } from '../connecting/names.ts'
-import { isSecure, type Route, tlsOptions } from '../connecting/route.ts'
-import { openTunnel } from '../connecting/tunnel.ts'
+import { names } from '../../../common/firing/connecting/names.ts'
+import { isSecure, type Route, tlsOptions } from '../../../common/firing/connecting/route.ts'
+import { openTunnel } from '../../../common/firing/connecting/tunnel.ts'
 import { buildConnector, type Connector } from './client.ts'
 
 /** Who is asked: a proxy for all that is not encrypted, else the server. */

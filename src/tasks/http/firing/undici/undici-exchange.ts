@@ -5,9 +5,9 @@
 
 import { performance } from 'node:perf_hooks'
 import type { Client, Dispatcher } from 'undici'
+import { errorCause, errorKind, onTheWay, statusKind } from '../../../common/firing/connecting/error-kind.ts'
 import { type LaneSink, NO_STATUS, type Outcome } from '../../../lane.ts'
 import { BodyKeeper } from '../request/answer-body.ts'
-import { errorCause, errorKind, onTheWay, statusKind } from '../request/error-kind.ts'
 import { optionsOf, type PreparedRequest } from '../request/prepared-request.ts'
 import type { FilledParts } from '../request/request-template.ts'
 import type { CameBack, StepRequests } from '../request/step-requests.ts'

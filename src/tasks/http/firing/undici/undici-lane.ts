@@ -6,11 +6,11 @@
  */
 
 import { performance } from 'node:perf_hooks'
+import { Sweep } from '../../../common/firing/connecting/sweep.ts'
 import { type Lane, type LaneSink, NO_USER, Outcome, type StepPort } from '../../../lane.ts'
 import type { PreparedRequest } from '../request/prepared-request.ts'
 import type { FilledParts } from '../request/request-template.ts'
 import { type Fill, requestsOf, type StepRequests } from '../request/step-requests.ts'
-import { Sweep } from '../request/sweep.ts'
 import { HEAD_LIMIT } from '../responses/response-parser.ts'
 import { Client, type ClientType, type Connector } from './client.ts'
 import { connectorTo, originToAsk } from './connector.ts'

@@ -14,9 +14,9 @@
  */
 
 import { performance } from 'node:perf_hooks'
+import { ConnectWindow, DROPPED_AFTER_MS } from '../../../common/firing/connecting/connect-window.ts'
 import type { Outcome } from '../../../lane.ts'
-import { ConnectWindow, DROPPED_AFTER_MS } from '../connecting/connect-window.ts'
-import type { LentLink, LinkGroup, LinkPool } from '../connecting/link-group.ts'
+import type { LentLink, LinkGroup, LinkPool } from '../request/link-group.ts'
 import type { CameBack } from '../request/step-requests.ts'
 import type { ConnectionOwner, LaneConnections, PoolClient } from './connection-owner.ts'
 import type { IterationLinks } from './iteration-links.ts'

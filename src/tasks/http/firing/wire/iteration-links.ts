@@ -6,8 +6,8 @@
  * address. So after a number of them a minute connections are reset, which frees theirs at once.
  */
 
-import { type Link, type LinkEvents, NOBODY } from '../connecting/link.ts'
-import type { LentLink } from '../connecting/link-group.ts'
+import { type Link, type LinkEvents, NOBODY } from '../../../common/firing/connecting/link.ts'
+import type { LentLink } from '../request/link-group.ts'
 
 /** Links that all threads of a node may end politely in a minute, to one place: less than half of the ports. */
 const POLITE_ENDS = 12_000

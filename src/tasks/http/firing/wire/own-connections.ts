@@ -5,8 +5,8 @@
  */
 
 import { performance } from 'node:perf_hooks'
+import { ConnectWindow, DROPPED_AFTER_MS } from '../../../common/firing/connecting/connect-window.ts'
 import type { Outcome } from '../../../lane.ts'
-import { ConnectWindow, DROPPED_AFTER_MS } from '../connecting/connect-window.ts'
 import type { CameBack } from '../request/step-requests.ts'
 import type { ConnectionOwner, LaneConnections, PoolClient } from './connection-owner.ts'
 import type { IterationLinks } from './iteration-links.ts'

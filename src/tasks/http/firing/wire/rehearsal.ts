@@ -3,8 +3,8 @@
  * while the first requests of a run are being measured. Nothing leaves the thread.
  */
 
+import type { Link, LinkEvents } from '../../../common/firing/connecting/link.ts'
 import type { LaneSink } from '../../../lane.ts'
-import type { Link, LinkEvents } from '../connecting/link.ts'
 import { prepareRequest } from '../request/prepared-request.ts'
 import { rehearseLane } from '../request/rehearse-lane.ts'
 import { WireLane } from './wire-lane.ts'

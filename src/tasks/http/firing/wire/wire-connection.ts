@@ -14,11 +14,11 @@
  */
 
 import { performance } from 'node:perf_hooks'
+import { ConnectionTimes } from '../../../common/firing/connecting/connection-times.ts'
+import { errorCause, errorKind, onTheWay, statusKind } from '../../../common/firing/connecting/error-kind.ts'
+import type { Link, LinkEvents, OpenLink } from '../../../common/firing/connecting/link.ts'
 import { NO_STATUS, type Outcome, type PartTimes } from '../../../lane.ts'
-import type { Link, LinkEvents, OpenLink } from '../connecting/link.ts'
-import type { LentLink } from '../connecting/link-group.ts'
-import { ConnectionTimes } from '../request/connection-times.ts'
-import { errorCause, errorKind, onTheWay, statusKind } from '../request/error-kind.ts'
+import type { LentLink } from '../request/link-group.ts'
 import type { PreparedRequest } from '../request/prepared-request.ts'
 import { spokenInstead } from '../responses/spoken-instead.ts'
 import type { ConnectionOwner, LaneParts } from './connection-owner.ts'

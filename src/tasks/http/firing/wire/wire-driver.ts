@@ -1,6 +1,6 @@
-import { LinkGroup } from '../connecting/link-group.ts'
-import { linksTo } from '../connecting/links-to.ts'
+import { linksTo } from '../../../common/firing/connecting/links-to.ts'
 import type { HttpDriver } from '../request/driver.ts'
+import { LinkGroup } from '../request/link-group.ts'
 import { SharedConnections } from '../request/shared-connections.ts'
 import { IterationLinks } from './iteration-links.ts'
 import { WireLane } from './wire-lane.ts'

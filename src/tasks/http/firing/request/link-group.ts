@@ -1,6 +1,6 @@
 /** Pools of the steps of a scenario that lead to the same place, and lend each other the links that are idle. */
 
-import type { Link } from './link.ts'
+import type { Link } from '../../../common/firing/connecting/link.ts'
 
 /** A link that goes from one connection to another. */
 export interface LentLink {

@@ -1,6 +1,6 @@
 /** Names the failures of HTTP requests: the keys under which reports count them. */
 
-import type { Route } from '../connecting/route.ts'
+import type { Route } from './route.ts'
 
 const BY_CODE: Readonly<Record<string, string>> = {
   ECONNREFUSED: 'connect_refused',

@@ -7,7 +7,7 @@ import { addressPatience } from '../../../system/address-patience.ts'
 import type { Deadline } from '../../../system/deadline.ts'
 import type { firstStop, Route } from '../firing/connecting/route.ts'
 import { openTunnel } from '../firing/connecting/tunnel.ts'
-import type { CertificateSeen, DnsSeen, Failed, Reached, TlsSeen } from '../preflight/observed.ts'
+import type { CertificateSeen, DnsSeen, Failed, Reached, TlsSeen } from '../preflight/connection-seen.ts'
 
 /** Longest time for each stage, in milliseconds. */
 const DNS_MS = 2000
@@ -97,7 +97,7 @@ async function orDestroyed<S>(
  */
 export async function secure(
   socket: Socket,
-  { serverName, origin, secureContext, insecure }: Route,
+  { serverName, origin, secureContext, insecure, protocols = ['http/1.1'] }: Route,
   deadline: Deadline,
 ): Promise<Connected<TlsSeen>> {
   const begin = performance.now()
@@ -105,7 +105,7 @@ export async function secure(
     socket,
     host: hostOf(origin),
     servername: serverName,
-    ALPNProtocols: ['http/1.1'],
+    ALPNProtocols: [...protocols],
     rejectUnauthorized: false,
     ...(secureContext === undefined ? {} : { secureContext }),
   })

@@ -83,6 +83,10 @@ class SocketLink implements Link {
     else this.socket.write(message)
   }
 
+  get protocol(): string | undefined {
+    return (this.socket as TLSSocket).alpnProtocol || undefined
+  }
+
   get flushed(): boolean {
     return this.#lastLength <= SENT_AT_ONCE || this.socket.writableLength === 0
   }
@@ -210,7 +214,7 @@ export function linksTo(route: Route): OpenLink {
   const speakTls = (to: ConnectionOptions & { readonly onread?: OnReadOpts }): TLSSocket => {
     const socket = connectTls({
       ...to,
-      ALPNProtocols: ['http/1.1'],
+      ALPNProtocols: [...(route.protocols ?? ['http/1.1'])],
       servername: serverName,
       ...tlsOptions(route),
       ...(session === undefined ? {} : { session }),

@@ -1,7 +1,7 @@
 /** The way from here to a server, with everything resolved that it takes. */
 
+import { isIP } from 'node:net'
 import type { SecureContext } from 'node:tls'
-import type { PhaseTimeouts } from '../../language/http-parameters.ts'
 
 export interface ProxyAddress {
   readonly host: string
@@ -22,7 +22,9 @@ export interface Route {
   readonly proxy?: ProxyAddress
   /** Path of the Unix socket that is connected to in place of the host. */
   readonly socket?: string
-  readonly phases: Pick<PhaseTimeouts, 'connectMs'>
+  readonly phases: { readonly connectMs: number }
+  /** What is offered in TLS (ALPN); HTTP/1.1 unless given. */
+  readonly protocols?: readonly string[]
 }
 
 /** Whether the server is encrypted to. */
@@ -54,4 +56,10 @@ export function tlsOptions({ secureContext, insecure }: Pick<Route, 'secureConte
     ...(secureContext === undefined ? {} : { secureContext }),
     ...(insecure === true && { rejectUnauthorized: false }),
   }
+}
+
+/** Servers prove names, without the dot that a whole one may end with; an address in its place is not sent to them. */
+export function serverNameOf(host: string): string {
+  const name = URL.parse(`https://${host}`)?.hostname.replace(/\.$/, '') ?? ''
+  return isIP(name.replace(/^\[|\]$/g, '')) === 0 ? name : ''
 }

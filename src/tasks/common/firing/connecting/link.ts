@@ -1,4 +1,4 @@
-/** Connections as the wire driver sees them, whatever they are made of. */
+/** Connections as drivers see them, whatever they are made of. */
 
 /** A connection that is being opened or is open. */
 export interface Link {
@@ -6,6 +6,8 @@ export interface Link {
   write(message: Uint8Array | string): void
   /** When the name was looked up, in milliseconds of `performance.now()`; undefined for an address. */
   readonly lookedUpAt?: number | undefined
+  /** What TLS has agreed on (ALPN), once it is ready; undefined for nothing. */
+  readonly protocol?: string | undefined
   /** Whether what was written last has gone to the kernel: a server may answer before it has read a long request. */
   readonly flushed: boolean
   /** From now on somebody else is told what happens on it. */

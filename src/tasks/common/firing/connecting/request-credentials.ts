@@ -1,12 +1,33 @@
-/** The credentials of one HTTP request, resolved on the node that sends it. */
+/** The credentials of one request, resolved on the node that sends it. */
 
+import type { SecureContext } from 'node:tls'
 import { VajraError } from '../../../../base/errors.ts'
 import { at, type CredentialSource, resolveText, withScheme } from '../../../../credentials/credential-source.ts'
 import type { Auth } from '../../../../suite/contents/auth-spec.ts'
-import type { Connection, TlsSettings } from '../../../../suite/contents/connection-spec.ts'
+import type { Connection, ProxySettings, TlsSettings } from '../../../../suite/contents/connection-spec.ts'
 import type { AttachedFiles } from '../../../../suite/contents/file-spec.ts'
 import { parseReference } from '../../../../suite/notation/references.ts'
-import type { HttpRequestParameters, RequestCredentials } from './prepared-request.ts'
+import { addressOf, type ProxyAddress } from './route.ts'
+
+/** Credentials as they are sent. */
+export interface RequestCredentials {
+  /** Values of headers that are credentials. */
+  readonly headers?: Readonly<Record<string, string>>
+  /** Name and value of a query parameter. */
+  readonly query?: readonly [name: string, value: string]
+  /** What TLS connections are made with, where the client shows a certificate. */
+  readonly secureContext?: SecureContext
+  /** The same for servers that a redirect leads to, which are shown no certificate. */
+  readonly strangersContext?: SecureContext
+  /** Header `proxy-authorization`, where the proxy asks for one. */
+  readonly proxyAuthorization?: string
+}
+
+/** What of a request may refer to credentials. */
+export interface Authorised extends Connection {
+  readonly auth?: Auth
+  readonly headers?: Readonly<Record<string, string>>
+}
 
 /**
  * Resolves what `auth` asks for, and the references in header values.
@@ -17,14 +38,14 @@ import type { HttpRequestParameters, RequestCredentials } from './prepared-reque
  * @throws VajraError `TASK_SETUP_FAILED`, naming the place and the reference, never the value
  */
 export async function resolveCredentials(
-  parameters: HttpRequestParameters,
+  parameters: Authorised,
   source: CredentialSource,
   renewed: (authorization: string) => void,
   files?: AttachedFiles,
 ): Promise<RequestCredentials> {
   const { auth, tls, proxy } = parameters
   const [headers, sent, contexts, proxyAuthorization] = await Promise.all([
-    resolveHeaders(parameters.headers, source),
+    resolveHeaders(parameters.headers ?? {}, source),
     resolveSent(auth, source, renewed),
     resolveTls(auth, tls, source, files),
     resolveProxy(proxy, source),
@@ -85,7 +106,7 @@ async function resolveTls(
 ): Promise<Pick<RequestCredentials, 'secureContext' | 'strangersContext'>> {
   const mtls = auth?.mtls ?? null
   if (mtls === null && tls?.ca === undefined) return {}
-  const { resolveAuthorities, resolveCertificate } = await import('../connecting/client-certificate.ts')
+  const { resolveAuthorities, resolveCertificate } = await import('./client-certificate.ts')
   const ca = tls === undefined ? [] : await resolveAuthorities(tls, source, files)
   const trusting = ca.length === 0 ? null : process.getBuiltinModule('node:tls').createSecureContext({ ca: [...ca] })
   const strangers = trusting === null ? {} : { strangersContext: trusting }
@@ -112,4 +133,8 @@ function basic(path: string, username: string, password: string, source: Credent
   const encoded = Buffer.from(`${username}:${password}`).toString('base64')
   source.hide(encoded)
   return `Basic ${encoded}`
+}
+
+export function proxyOf({ url }: ProxySettings, { proxyAuthorization }: RequestCredentials): ProxyAddress {
+  return { ...addressOf(url), authorization: proxyAuthorization }
 }
