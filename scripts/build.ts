@@ -32,6 +32,8 @@ const ENTRIES = [
   ['src/reading/data-files/reading-main.ts'],
 ]
 
+const { optionalDependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+
 const OPTIONS: BuildOptions = {
   absWorkingDir: root,
   outdir: 'dist',
@@ -43,7 +45,7 @@ const OPTIONS: BuildOptions = {
   platform: 'node',
   target: 'node24',
   // What may be missing, has native code, or is looked for by its path.
-  external: ['@aws-sdk/*', 'esbuild', 'msgpackr', 'undici', 'vajra-mesh/*'],
+  external: [...Object.keys(optionalDependencies), 'esbuild', 'msgpackr', 'undici', 'vajra-mesh/*'],
   // Only the help pages of yargs, which nobody sees, measure text. Its pattern for emoji takes longer to load than all else.
   alias: { 'string-width': './scripts/no-width.js' },
   // The sources are not published: the maps name their lines. Code keeps its names and lines, for those who read traces.

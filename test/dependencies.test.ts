@@ -13,7 +13,17 @@ interface Manifest {
 }
 
 /** Used by their command or for their types, not imported. */
-const TOOLS = ['@biomejs/biome', '@types/mocha', '@types/node', '@types/pg', '@types/yargs', 'c8', 'node', 'typescript']
+const TOOLS = [
+  '@biomejs/biome',
+  '@types/mocha',
+  '@types/node',
+  '@types/pg',
+  '@types/ws',
+  '@types/yargs',
+  'c8',
+  'node',
+  'typescript',
+]
 
 /** The page is bundled with what it imports: nobody who installs the package needs that. */
 const isOfPage = ({ path }: SourceFile): boolean => path.startsWith('src/page/')
@@ -33,7 +43,11 @@ describe('dependencies', () => {
   })
 
   it('of tests, tools and the page are declared, and what is declared is used', () => {
-    const declared = [...Object.keys(manifest.dependencies), ...Object.keys(manifest.devDependencies)]
+    const declared = Object.keys({
+      ...manifest.dependencies,
+      ...manifest.optionalDependencies,
+      ...manifest.devDependencies,
+    })
     const used = packagesOf([...others, ...program.filter(isOfPage)])
     assert.deepEqual(
       [...used].filter((name) => !declared.includes(name)),

@@ -1,5 +1,6 @@
 /** The part of the SDK that tasks are written with. */
 
+import type { KerberosClient, KerberosLogin } from './sdk-kerberos.ts'
 import type { ParametersOf, TaskAnswer } from './sdk-values.ts'
 
 /** Of this contract. It goes up only when definitions that were written for it would no longer work. */
@@ -23,6 +24,18 @@ export interface TaskContext {
   readonly signal: AbortSignal
 }
 
+/** The same, with what an instance may have in common with others. */
+export interface TaskSurroundings extends TaskContext {
+  /**
+   * One value for all steps of the task in this scenario on this thread that ask with the same key, as a pool of connections.
+   *
+   * @param close told after the last of them has cleaned up
+   */
+  share<T>(key: string, open: () => T, close?: (value: T) => unknown): T
+  /** Logs in at a KDC, and keeps the ticket fresh until the instance has cleaned up. Rejects with why that cannot be done. */
+  kerberos(login: KerberosLogin): Promise<KerberosClient>
+}
+
 /** One execution. */
 export interface Iteration {
   /** Number of the arrival in its scenario, or of the user's iteration in a closed model; counts from 0. */
@@ -41,6 +54,36 @@ export interface TaskIteration<Parameters = TaskParameters> extends Iteration {
   readonly measure: (name: string, value: number, unit?: MetricUnit) => void
 }
 
+/** How long it took to open a connection, in milliseconds. What is not known apart is part of `connecting`. */
+export interface ConnectTimes {
+  readonly lookup?: number
+  readonly connecting: number
+  readonly tls?: number
+}
+
+/** The same, with what a task needs that has connections. */
+export interface TaskExecution<Parameters = TaskParameters> extends TaskIteration<Parameters> {
+  /** False where nobody looks at the `data` of the answer, so that it need not be decoded. */
+  readonly wantsData: boolean
+  /**
+   * Nothing has gone out yet: the execution waits for a connection, or for its turn at one. Until {@link sending} the time
+   * counts as latency and not as service time, and a failure counts as unsent.
+   */
+  waiting(what?: 'connection' | 'turn'): void
+  /** After {@link waiting}: the request goes out now. @returns false where it has been given up: send nothing then */
+  sending(): boolean
+  /** A connection was opened for this execution: reports have that among their `timings`. */
+  connected(times: ConnectTimes): void
+  /** Told if the execution is given up, as `signal` is, at less cost. Takes the place of the one before. */
+  onAbort(listener: (() => void) | undefined): void
+  /** The header `cookie` that the iteration's user has for an http or https URL; undefined for none. */
+  cookies(url: string): string | undefined
+  /** Keeps a value for later steps of the task in this iteration. @param release told when the iteration is over */
+  keep<T>(key: string, value: T, release?: (value: T) => void): void
+  /** What was kept in this iteration; undefined for nothing. */
+  kept<T = unknown>(key: string): T | undefined
+}
+
 /** How one execution ended. */
 export type TaskResult =
   | { readonly ok: true; readonly data?: unknown; readonly bytesSent?: number; readonly bytesReceived?: number }
@@ -49,6 +92,8 @@ export type TaskResult =
       readonly error: string
       /** Key under which the report counts it. */
       readonly kind: string
+      /** What the target has answered all the same. */
+      readonly answer?: TaskAnswer
       readonly bytesSent?: number
       readonly bytesReceived?: number
     }
@@ -90,14 +135,20 @@ export interface TaskDefinition {
 
 /** A {@link TaskInstance} that knows all that its executions are given. */
 export interface TypedInstance<Parameters> extends Omit<TaskInstance, 'execute'> {
-  execute(iteration: TaskIteration<Parameters>): Promise<TaskResult> | TaskResult
+  execute(iteration: TaskExecution<Parameters>): Promise<TaskResult> | TaskResult
+  /**
+   * Before the start, and when a thread gets more of the load: opens connections ahead. The start waits for it for a second.
+   *
+   * @param executions how many are expected at once
+   */
+  warm?(executions: number): unknown
 }
 
 /** A {@link TaskDefinition} whose parameters have the types that their schema says. */
 export interface TypedDefinition<Schema> extends Omit<TaskDefinition, 'parameters' | 'create' | 'probe'> {
   readonly parameters: Schema
-  create(parameters: ParametersOf<Schema>, context: TaskContext): TypedInstance<ParametersOf<Schema>>
-  probe?(parameters: ParametersOf<Schema>, context: TaskContext): Promise<TaskResult> | TaskResult
+  create(parameters: ParametersOf<Schema>, context: TaskSurroundings): TypedInstance<ParametersOf<Schema>>
+  probe?(parameters: ParametersOf<Schema>, context: TaskSurroundings): Promise<TaskResult> | TaskResult
 }
 
 /** Declares a task; the identity function, for its types. */
@@ -117,7 +168,8 @@ export function success(data?: unknown): TaskResult {
 /**
  * @param error what happened, for people
  * @param kind key under which the report counts it
+ * @param answer where the target has refused: its status is counted, and a step that expects a status is judged by that
  */
-export function failure(error: unknown, kind = 'failure'): TaskResult {
-  return { ok: false, error: error instanceof Error ? error.message : String(error), kind }
+export function failure(error: unknown, kind = 'failure', answer?: TaskAnswer): TaskResult {
+  return { ok: false, error: error instanceof Error ? error.message : String(error), kind, ...(answer && { answer }) }
 }

@@ -1,6 +1,6 @@
 /** For the tests of tasks. */
 
-import type { TaskDefinition, TaskIteration, TaskParameters } from './sdk-task.ts'
+import type { TaskDefinition, TaskExecution, TaskParameters, TaskSurroundings } from './sdk-task.ts'
 import { answerOf, type TaskAnswer, withDefaults } from './sdk-values.ts'
 
 export interface TriedTask extends TaskAnswer {
@@ -30,15 +30,40 @@ export async function tryTask(
   const measure = (name: string, value: number): void => {
     measured[name] = [...(measured[name] ?? []), value]
   }
-  const instance = definition.create(parameters, { node: 'test', worker: 0, secrets, log: () => {}, signal })
+  const ends: (() => unknown)[] = []
+  const [shared, kept] = [new Map<string, unknown>(), new Map<string, unknown>()]
+  const context: TaskSurroundings = {
+    ...{ node: 'test', worker: 0, secrets, log() {}, signal },
+    share<T>(key: string, open: () => T, close?: (value: T) => unknown): T {
+      if (!shared.has(key)) {
+        const value = open()
+        shared.set(key, value)
+        ends.push(() => close?.(value))
+      }
+      return shared.get(key) as T
+    },
+    kerberos: () => Promise.reject(new Error('tryTask logs in nowhere: try a task with Kerberos by `vajra try`')),
+  }
+  const releases: (() => void)[] = []
+  const execution: TaskExecution = {
+    ...{ index: 0, user: -1, signal, parameters, measure, wantsData: true },
+    ...{ waiting() {}, sending: () => true, connected() {}, onAbort() {}, cookies: () => undefined },
+    keep(key, value, release) {
+      kept.set(key, value)
+      releases.push(() => release?.(value))
+    },
+    kept: <T>(key: string) => kept.get(key) as T | undefined,
+  }
+  const instance = definition.create(parameters, context)
   try {
     await instance.setup?.()
-    const iteration: TaskIteration = { index: 0, user: -1, signal, parameters, measure }
-    const result = await instance.execute(iteration)
+    const result = await instance.execute(execution)
     if (result.ok) return { ok: true, ...answerOf(result.data), measured }
-    return { ok: false, error: result.error, kind: result.kind, measured }
+    return { ok: false, ...result.answer, error: result.error, kind: result.kind, measured }
   } finally {
+    for (const release of releases) release()
     over.abort()
     await instance.cleanup?.()
+    for (const end of ends) await end()
   }
 }

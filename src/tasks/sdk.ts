@@ -15,6 +15,7 @@
  * ```
  */
 
+export type * from './sdk-kerberos.ts'
 export * from './sdk-script.ts'
 export * from './sdk-task.ts'
 export * from './sdk-testing.ts'

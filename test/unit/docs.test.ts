@@ -27,9 +27,9 @@ interface Manifest {
 const manifest = JSON.parse(read('package.json')) as Manifest
 const find = (...patterns: string[]): string[] => globSync(patterns, { cwd: root }).sort()
 /** What users read, but for what is generated. */
-const GUIDES = ['README.md', ...find('docs/*.md').filter((name) => name !== 'docs/cli.md')]
+const GUIDES = ['README.md', ...find('docs/*.md', 'docs/protocols/*.md').filter((name) => name !== 'docs/cli.md')]
 const INTERNALS = find('docs/internals/*.md')
-const DOCUMENTS = find('*.md', 'docs/*.md', 'docs/internals/*.md', 'bench/*.md')
+const DOCUMENTS = find('*.md', 'docs/*.md', 'docs/protocols/*.md', 'docs/internals/*.md', 'bench/*.md')
 const guides = GUIDES.map(read).join('\n')
 /** Sizes that are read to the end, in bytes. */
 const LONGEST = { 'README.md': 10_000, 'ARCHITECTURE.md': 20_000 }

@@ -99,7 +99,7 @@ export class AnswerWork {
    * @returns what it counts as: of its own kind, the first check and the first value that failed, the first
    */
   judge(answer: Answer, values: IterationValues, kind: string | null, onCheck: OnCheck): string | null {
-    let own = this.#judgesStatus && kind !== null && STATUS_KINDS.includes(kind) ? null : kind
+    let own = this.#judgesStatus && kind !== null && (answer.isRefusal || STATUS_KINDS.includes(kind)) ? null : kind
     const early =
       own === null && this.#until.length > 0
         ? this.#until.find((one) => isHeld(one, answer, values) !== true)

@@ -22,6 +22,8 @@ export interface RawAnswer {
   readonly body: Uint8Array
   /** The URL as its server knows it, whose cookies they are: where it was asked for under another name. */
   readonly site?: string
+  /** It counts as a failure for its status alone. */
+  readonly isRefusal?: true
 }
 
 const NOT_JSON = Symbol('not JSON')
@@ -44,6 +46,10 @@ export class Answer {
 
   get status(): number {
     return this.#raw.status
+  }
+
+  get isRefusal(): boolean {
+    return this.#raw.isRefusal === true
   }
 
   /** Fields of a name (in lower case) as one text; undefined for none (RFC 9110, section 5.3). */

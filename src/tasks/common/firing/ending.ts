@@ -11,6 +11,8 @@ import { answerOf } from '../../sdk-values.ts'
 export interface Ending extends Called {
   /** Names and values of the headers in turns. */
   readonly fields: readonly string[]
+  /** Of a failure: the target has answered, and refused. */
+  readonly isRefusal?: true
 }
 
 const NO_BODY = new Uint8Array()
@@ -29,18 +31,21 @@ export function unsent(kind: string, cause: string | null = null): Ending {
 }
 
 /**
- * @param name of the task
+ * @param label what stands before the cause of a failure
  * @throws what looking at the result throws
  */
-export function endingOf(result: unknown, name: string, redact: (text: string) => string): Ending {
+export function endingOf(result: unknown, label: string, redact: (text: string) => string): Ending {
   if (!isMap(result) || typeof result.ok !== 'boolean') {
     const what = result === undefined || result === null ? 'nothing' : `a value of type ${typeof result}`
-    return failed('invalid_result', `${name}: returned ${what}, not success() or failure()`)
+    return failed('invalid_result', `${label}returned ${what}, not success() or failure()`)
   }
-  const { ok, kind, error = 'failed' } = result
-  const ending = ok
-    ? succeeded(result.data)
-    : failed(kindOf(kind, redact), `${name}: ${redact(String(error)).replaceAll(/\s+/g, ' ')}`)
+  const { ok, kind, error = 'failed', answer } = result
+  let ending = succeeded(ok ? result.data : answer)
+  if (!ok) {
+    ending.outcome.kind = kindOf(kind, redact)
+    ending.outcome.cause = `${label}${redact(String(error)).replaceAll(/\s+/g, ' ')}` || null
+    if (answer !== undefined) ending = { ...ending, isRefusal: true }
+  }
   ending.outcome.bytesSent = bytesOf(result.bytesSent)
   ending.outcome.bytesReceived = bytesOf(result.bytesReceived)
   return ending
@@ -69,9 +74,10 @@ function bytesOf(bytes: unknown): number {
   return Number.isSafeInteger(bytes) && (bytes as number) > 0 ? (bytes as number) : 0
 }
 
-/** A success as steps look at it. @throws where its data cannot be written as JSON */
-export function rawAnswerOf({ outcome, fields, data }: Ending, wantsBody: boolean): RawAnswer {
-  return { status: Math.max(0, outcome.status), headers: fields, body: wantsBody ? bodyOf(data) : NO_BODY }
+/** An answer as steps look at it. @throws where its data cannot be written as JSON */
+export function rawAnswerOf({ outcome, fields, data, isRefusal }: Ending, wantsBody: boolean): RawAnswer {
+  const body = wantsBody ? bodyOf(data) : NO_BODY
+  return { status: Math.max(0, outcome.status), headers: fields, body, ...(isRefusal && { isRefusal }) }
 }
 
 function bodyOf(data: unknown): Uint8Array {

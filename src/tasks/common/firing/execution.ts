@@ -2,23 +2,43 @@
 
 import { MEASURE_UNITS } from '../../../suite/contents/measure-units.ts'
 import type { Caller } from '../../firing.ts'
-import type { MetricUnit, TaskIteration, TaskParameters } from '../../sdk.ts'
-import type { Ending } from './ending.ts'
+import type { ConnectTimes, MetricUnit, TaskExecution, TaskParameters } from '../../sdk.ts'
+import { HELD_BACK, STANDSTILL_MS } from './connecting/standstill.ts'
+import { type Ending, failed } from './ending.ts'
+import { KeptValues } from './kept-values.ts'
 
-export class Execution implements TaskIteration {
+/** Who fires an execution, and what its iteration has. */
+export interface Around extends Caller {
+  /** True unless given. */
+  readonly wantsData?: boolean
+  readonly cookiesOf?: ((url: string) => string | undefined) | undefined
+  /** Left out where the execution is all of its iteration. */
+  readonly kept?: (() => KeptValues) | undefined
+}
+
+export class Execution implements TaskExecution {
   readonly index: number
   readonly user: number
   readonly parameters: TaskParameters
-  readonly #caller: Caller
+  readonly wantsData: boolean
+  readonly #caller: Around
   #done: ((ending: Ending) => void) | undefined
   #controller: AbortController | undefined
   #isAborted = false
   #timer: NodeJS.Timeout | undefined
+  #onAbort: (() => void) | undefined
+  #awaited: 'connection' | 'turn' | undefined
+  #waitingSince = 0
+  #waitedMs = 0
+  #sentAt = 0
+  #times: ConnectTimes | undefined
+  #own: KeptValues | undefined
 
-  constructor(parameters: TaskParameters, caller: Caller, done: (ending: Ending) => void) {
+  constructor(parameters: TaskParameters, caller: Around, done: (ending: Ending) => void) {
     this.index = caller.index
     this.user = caller.user
     this.parameters = parameters
+    this.wantsData = caller.wantsData ?? true
     this.#caller = caller
     this.#done = done
   }
@@ -44,6 +64,61 @@ export class Execution implements TaskIteration {
     if (!this.isOver) this.#caller.measured(name, unit ?? null, value)
   }
 
+  waiting(what: 'connection' | 'turn' = 'connection'): void {
+    // What has gone out once has been sent.
+    if (this.#sentAt > 0) return
+    if (this.#awaited === undefined) this.#waitingSince = performance.now()
+    this.#awaited = what
+  }
+
+  sending(): boolean {
+    if (this.isOver || this.#awaited === undefined) return !this.isOver
+    const now = performance.now()
+    const waitedMs = now - this.#waitingSince
+    if (this.#awaited === 'connection' && this.user < 0 && waitedMs >= STANDSTILL_MS) {
+      this.abort(failed('connect_timeout', HELD_BACK))
+      return false
+    }
+    this.#awaited = undefined
+    this.#waitedMs = waitedMs
+    this.#sentAt = now
+    return true
+  }
+
+  /** Whether it has sent nothing, and waits for a connection. */
+  get isUnconnected(): boolean {
+    return this.#awaited === 'connection'
+  }
+
+  connected(times: ConnectTimes): void {
+    this.#times = times
+  }
+
+  onAbort(listener: (() => void) | undefined): void {
+    this.#onAbort = listener
+    if (this.#isAborted) listener?.()
+  }
+
+  cookies(url: string): string | undefined {
+    return this.isOver ? undefined : this.#caller.cookiesOf?.(url)
+  }
+
+  keep<T>(key: string, value: T, release?: (value: T) => void): void {
+    // Its ticket may be of another iteration by now.
+    if (this.isOver) release?.(value)
+    else this.#kept().keep(key, value, release)
+  }
+
+  kept<T>(key: string): T | undefined {
+    return this.isOver ? undefined : (this.#kept().get(key) as T | undefined)
+  }
+
+  #kept(): KeptValues {
+    if (this.#caller.kept !== undefined) return this.#caller.kept()
+    this.#own ??= new KeptValues()
+    return this.#own
+  }
+
   limit(ms: number, late: () => Ending): void {
     if (!this.isOver) this.#timer = setTimeout(() => this.abort(late()), ms)
   }
@@ -53,7 +128,26 @@ export class Execution implements TaskIteration {
     const done = this.#done
     this.#done = undefined
     clearTimeout(this.#timer)
-    if (ending !== undefined) done?.(ending)
+    this.#own?.release()
+    if (ending !== undefined) done?.(this.#timed(ending))
+  }
+
+  #timed(ending: Ending): Ending {
+    const { outcome } = ending
+    if (this.#awaited !== undefined && outcome.kind !== null) outcome.left = false
+    outcome.waitedMs = this.#waitedMs
+    if (this.#times !== undefined && outcome.left) {
+      const { lookup = 0, connecting, tls = 0 } = this.#times
+      const waiting = this.#sentAt > 0 ? performance.now() - this.#sentAt : 0
+      outcome.times = {
+        lookup: timeOf(lookup),
+        connecting: timeOf(connecting),
+        tls: timeOf(tls),
+        waiting,
+        receiving: 0,
+      }
+    }
+    return ending
   }
 
   /** Ends it before its task has. */
@@ -61,6 +155,14 @@ export class Execution implements TaskIteration {
     if (this.isOver) return
     this.#isAborted = true
     this.#controller?.abort()
-    this.end(ending)
+    try {
+      this.#onAbort?.()
+    } finally {
+      this.end(ending)
+    }
   }
+}
+
+function timeOf(ms: number): number {
+  return Number.isFinite(ms) && ms > 0 ? ms : 0
 }

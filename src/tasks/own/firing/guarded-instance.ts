@@ -6,8 +6,9 @@ import { formatDuration } from '../../../suite/notation/units.ts'
 import { Deadline } from '../../../system/deadline.ts'
 import { type Ending, endingOf, failed } from '../../common/firing/ending.ts'
 import type { Execution } from '../../common/firing/execution.ts'
+import { Surroundings } from '../../common/firing/surroundings.ts'
 import type { FiringContext } from '../../firing.ts'
-import type { TaskInstance, TaskParameters } from '../../sdk.ts'
+import type { TaskParameters, TaskSurroundings, TypedInstance } from '../../sdk.ts'
 import type { LoadedTask } from './loaded-task.ts'
 import { watchedParameters } from './step-parameters.ts'
 import { readThrown, thrownText } from './thrown-text.ts'
@@ -19,13 +20,15 @@ const CLEANUP_MS = 2000
 export class GuardedInstance {
   readonly #task: LoadedTask
   readonly #context: FiringContext
-  #instance: TaskInstance | undefined
+  readonly #surroundings: Surroundings
+  #instance: TypedInstance<TaskParameters> | undefined
   /** While `execute` runs, up to its first `await`. */
   #executing: Execution | undefined
 
   constructor(task: LoadedTask, context: FiringContext) {
     this.#task = task
     this.#context = context
+    this.#surroundings = new Surroundings(task.plugin.name, context.scope)
   }
 
   /**
@@ -42,7 +45,8 @@ export class GuardedInstance {
     )
     try {
       await within(SETUP_MS, 'setup', async () => {
-        this.#instance = await definition.create(parameters, { node, worker, secrets, log, signal })
+        const context: TaskSurroundings = { node, worker, secrets, log, signal, ...this.#surroundings.offers() }
+        this.#instance = await definition.create(parameters, context)
         if (typeof this.#instance?.execute !== 'function') throw new Error('create returned nothing that has execute()')
         await this.#instance.setup?.()
       })
@@ -51,6 +55,13 @@ export class GuardedInstance {
       const hint = `check the parameters, and the task's code in ${plugin.source}`
       throw new VajraError('TASK_SETUP_FAILED', this.#told(thrown, fixed), { hint })
     }
+  }
+
+  /** Never rejects: what cannot be opened ahead shows in the results. */
+  warm(executions: number): Promise<unknown> | undefined {
+    const instance = this.#instance
+    if (typeof instance?.warm !== 'function') return undefined
+    return (async () => instance.warm?.(executions))().catch(() => {})
   }
 
   /** Never throws. */
@@ -78,7 +89,7 @@ export class GuardedInstance {
 
   #ending(result: unknown, { parameters }: Execution): Ending {
     try {
-      return endingOf(result, this.#task.plugin.name, (text) => blanked(text, parameters, this.#context))
+      return endingOf(result, `${this.#task.plugin.name}: `, (text) => blanked(text, parameters, this.#context))
     } catch (thrown) {
       return this.failure('invalid_result', thrown, parameters)
     }
@@ -96,9 +107,12 @@ export class GuardedInstance {
   async cleanup(): Promise<void> {
     const instance = this.#instance
     this.#instance = undefined
-    await within(CLEANUP_MS, 'it', async () => instance?.cleanup?.()).catch((thrown: unknown) => {
-      this.#context.log('warn', `${this.#task.plugin.name}: cleanup has failed: ${this.#told(thrown, {})}`)
-    })
+    const cleanUp = async (): Promise<void> => instance?.cleanup?.()
+    await within(CLEANUP_MS, 'it', () => cleanUp().finally(() => this.#surroundings.leave())).catch(
+      (thrown: unknown) => {
+        this.#context.log('warn', `${this.#task.plugin.name}: cleanup has failed: ${this.#told(thrown, {})}`)
+      },
+    )
   }
 }
 

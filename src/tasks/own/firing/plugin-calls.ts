@@ -57,8 +57,8 @@ export class PluginCalls implements TaskCalls {
       (ending) => {
         this.#open.delete(execution)
         over?.resolve()
-        ending.outcome.left = waitedMs !== undefined
-        ending.outcome.waitedMs = waitedMs ?? 0
+        ending.outcome.left &&= waitedMs !== undefined
+        ending.outcome.waitedMs += waitedMs ?? 0
         done(ending)
       },
     )

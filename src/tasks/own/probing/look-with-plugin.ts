@@ -6,6 +6,7 @@ import { Keeper } from '../../../credentials/keeper.ts'
 import { fixedValues } from '../../../suite/templates/values.ts'
 import { Deadline } from '../../../system/deadline.ts'
 import { endingOf } from '../../common/firing/ending.ts'
+import { Surroundings } from '../../common/firing/surroundings.ts'
 import type { TaskContext } from '../../sdk.ts'
 import { blanked } from '../firing/guarded-instance.ts'
 import { type LoadedTask, loadTask } from '../firing/loaded-task.ts'
@@ -30,6 +31,7 @@ export async function lookWithPlugin({ plugin, uses, suite, node, endsAt }: Plug
   const env = { ...(Object.fromEntries(own) as Record<string, string>), ...suite.environment }
   const values = fixedValues({ node, env, variables: suite.variables ?? {} })
   const late = (): Seen => ({ level: 'WARN', seen: `${plugin.name}: its probe has not answered in time`, hint: HINT })
+  const surroundings = new Surroundings(plugin.name)
   const looks = uses.map(async ({ path, parameters: written, isProbed }): Promise<LocalFinding[]> => {
     try {
       const task = await loadTask(plugin)
@@ -38,7 +40,14 @@ export async function lookWithPlugin({ plugin, uses, suite, node, endsAt }: Plug
       // The check of credentials tells of those that are not there.
       const secrets = await secretsOf(written, keeper).catch(() => undefined)
       if (secrets === undefined) return []
-      const context = { node, worker: 0, secrets, log: () => {}, signal: new AbortController().signal }
+      const context = {
+        node,
+        worker: 0,
+        secrets,
+        log: () => {},
+        signal: new AbortController().signal,
+        ...surroundings.offers(),
+      }
       const redact = (text: string) => blanked(text, parameters.fixed, { credentials: keeper })
       return [
         {
@@ -56,6 +65,7 @@ export async function lookWithPlugin({ plugin, uses, suite, node, endsAt }: Plug
   })
   const findings = (await Promise.all(looks)).flat()
   keeper.close()
+  surroundings.leave().catch(() => {})
   return findings.map((finding) => ({ ...finding, seen: finding.seen.slice(0, LONGEST) }))
 }
 
@@ -72,7 +82,7 @@ async function probe(
   })
   let seen: string
   try {
-    const { outcome, data } = endingOf(await definition.probe?.(parameters, context), name, redact)
+    const { outcome, data } = endingOf(await definition.probe?.(parameters, context), `${name}: `, redact)
     if (outcome.cause === null)
       return { level: 'PASS', seen: `${name}: ${typeof data === 'string' ? redact(data) : 'its probe has passed'}` }
     seen = outcome.cause

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
+import { STANDSTILL_MS } from '../../../../src/tasks/common/firing/connecting/standstill.ts'
 import type { PoolClient } from '../../../../src/tasks/http/firing/wire/connection-owner.ts'
-import { STANDSTILL_MS, WaitingRequests } from '../../../../src/tasks/http/firing/wire/waiting-requests.ts'
+import { WaitingRequests } from '../../../../src/tasks/http/firing/wire/waiting-requests.ts'
 
 /** Requests by their tickets, of which those below ten are late. */
 function queue() {

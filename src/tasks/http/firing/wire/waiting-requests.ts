@@ -5,13 +5,9 @@
  * not sent when things move again, for it would come at once, on top of what is asked for.
  */
 
+import { HELD_BACK, STANDSTILL_MS } from '../../../common/firing/connecting/standstill.ts'
 import type { PoolClient } from './connection-owner.ts'
 import { TicketQueue } from './ticket-queue.ts'
-
-/** No connection and no answer for so long is a standstill, in milliseconds. What overtaxed servers drop comes sooner. */
-export const STANDSTILL_MS = 3000
-/** Cause of failures that come of it. */
-export const HELD_BACK = 'HELD_BACK'
 
 export class WaitingRequests<Connection> {
   readonly #client: PoolClient<Connection>
