@@ -23,6 +23,7 @@ import { Targets } from './peers/targets.ts'
 import { killTools } from './peers/tool-process.ts'
 import { type FoundTool, findTools } from './peers/tools/index.ts'
 import { benchmark, publish, say } from './support/benchmark.ts'
+import { choose } from './support/choosing.ts'
 import { Collection } from './support/collection.ts'
 import { AT_ONCE, expectedWaits } from './support/delay-shape.ts'
 import { describeMachine, loadNow, machineText } from './support/machine.ts'
@@ -109,14 +110,6 @@ function missingText(missing: readonly { readonly name: string; readonly source:
   if (missing.length === 0) return ''
   const lines = missing.map(({ name, source }) => `- ${name}: ${source}`)
   return `Not found on the PATH, and how to get them:\n\n${lines.join('\n')}\n\n`
-}
-
-function choose<T>(given: string | undefined, all: readonly T[], nameOf: (one: T) => string): readonly T[] {
-  if (given === undefined) return all
-  const names = given.split(',')
-  const unknown = names.filter((name) => !all.some((one) => nameOf(one) === name))
-  if (unknown.length > 0) throw new Error(`no ${unknown.join(', ')}; there are ${all.map(nameOf).join(', ')}`)
-  return all.filter((one) => names.includes(nameOf(one)))
 }
 
 async function main(): Promise<number> {
