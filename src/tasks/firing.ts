@@ -20,6 +20,8 @@ export interface FiringContext extends TaskContext {
   readonly attachments?: AttachedFiles
   /** The same for all steps of a scenario, which share what they connect to. */
   readonly scope?: object
+  /** Whether this node may connect to an origin that a server has named (`--allow-target`); left out where all are allowed. */
+  readonly allows?: (origin: string) => boolean
   /** Of a step that is code: how it has other tasks executed, which are told this context. */
   readonly calls?: (context: FiringContext) => Promise<Calls>
   /** Counts a value of a metric that the task names itself, for an execution that has not settled. */

@@ -75,6 +75,8 @@ export interface TaskLanguage<Written = unknown, Parameters extends object = obj
   readonly form?: z.ZodType
   /** What `extract` and `expect` may look at, beside `duration`. Without it a step of the task has neither. */
   readonly answers?: readonly AnswerPart['kind'][]
+  /** Whether its statuses are the codes of remote calls, 0 (OK) to 16, and not those of HTTP. */
+  readonly hasCodes?: boolean
   /** Whether it sends the credentials that an `auth` around it gives. */
   readonly takesAuth?: boolean
   /** What may send its requests, where there is a choice that reports are to name. */

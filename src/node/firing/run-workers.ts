@@ -60,7 +60,7 @@ export class RunWorkers {
     this.#parts = parts
     const { plugins = [], abilities = [], allowTarget } = parts
     const rules = allowTarget.length > 0 && { allowTargets: allowTarget }
-    this.#forCode = abilities.length === 0 ? {} : { plugins, abilities, ...rules }
+    this.#forCode = { ...(abilities.length > 0 && { plugins, abilities }), ...rules }
     this.#once = new OnceRunner({ ...parts, seedOf, forCode: this.#forCode })
   }
 

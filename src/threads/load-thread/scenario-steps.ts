@@ -170,5 +170,6 @@ function taskSurroundings(
     const now = clock()
     wakeBy(now, now)
   }
-  return { work, tasks, credentials, attachments: run.attachments, node: run.node, worker: index, log, wake }
+  const { attachments, allowTargets, node } = run
+  return { work, tasks, credentials, attachments, allowTargets, node, worker: index, log, wake }
 }

@@ -4,6 +4,7 @@ import { messageOf, VajraError } from '../../../base/errors.ts'
 import type { TaskSpec } from '../../../suite/contents/spec.ts'
 import type { FiringContext, FiringInstance, TaskFiring } from '../../../tasks/firing.ts'
 import type { Lane, StepPort } from '../../../tasks/lane.ts'
+import { isAllowed } from '../../../tasks/target-rules.ts'
 import type { LogLevel } from '../../between/messages.ts'
 import type { IterationWork } from './iteration-work.ts'
 import { laneOf, SerialLane, type SerialSink } from './task-lanes.ts'
@@ -17,6 +18,8 @@ export interface StepTaskOptions {
   readonly credentials: RunCredentials | undefined
   /** Files that tasks of the suite send, if any. */
   readonly attachments?: FiringContext['attachments'] | undefined
+  /** Rules of `--allow-target`, if any. */
+  readonly allowTargets?: readonly string[] | undefined
   readonly node: string
   readonly worker: number
   /** Told how executions go. */
@@ -81,7 +84,7 @@ export class StepTask {
   }
 
   #context(secrets: Readonly<Record<string, string>>): FiringContext {
-    const { node, worker, credentials, attachments, work, scope, measured, calls, log } = this.#options
+    const { node, worker, credentials, attachments, work, scope, measured, calls, log, allowTargets } = this.#options
     return {
       node,
       worker,
@@ -92,6 +95,7 @@ export class StepTask {
       ...(scope === undefined ? {} : { scope }),
       ...(measured === undefined ? {} : { measured }),
       ...(calls === undefined ? {} : { calls }),
+      ...(allowTargets?.length ? { allows: (origin: string) => isAllowed(origin, allowTargets) } : {}),
       log: (level, message) => log(level, this.#redact(String(message))),
       signal: this.#over.signal,
     }

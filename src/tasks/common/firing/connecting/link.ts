@@ -10,6 +10,10 @@ export interface Link {
   readonly protocol?: string | undefined
   /** Whether what was written last has gone to the kernel: a server may answer before it has read a long request. */
   readonly flushed: boolean
+  /** Octets that were written and have not gone to the kernel. */
+  readonly backlog?: number
+  /** Resolves once all that was written has gone to the kernel, or never will. */
+  drained?(): Promise<void>
   /** From now on somebody else is told what happens on it. */
   handTo(events: LinkEvents): void
   destroy(): void

@@ -91,6 +91,14 @@ class SocketLink implements Link {
     return this.#lastLength <= SENT_AT_ONCE || this.socket.writableLength === 0
   }
 
+  get backlog(): number {
+    return this.socket.writableLength
+  }
+
+  drained(): Promise<void> {
+    return new Promise((resolve) => this.socket.write('', () => resolve()))
+  }
+
   handTo(events: LinkEvents): void {
     this.events = events
   }
