@@ -2,10 +2,12 @@
 
 import { language as http } from '../http/language/index.ts'
 import type { TaskLanguage } from '../language.ts'
+import { language as redis } from '../redis/language/index.ts'
 import { language as script } from '../script/language/index.ts'
 
 const tasks = {
   http,
+  redis,
   script,
 }
 

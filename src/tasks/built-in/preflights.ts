@@ -2,9 +2,11 @@
 
 import { preflight as http } from '../http/preflight/index.ts'
 import type { TaskPreflight } from '../preflight.ts'
+import { preflight as redis } from '../redis/preflight/index.ts'
 
 const tasks = {
   http,
+  redis,
 }
 
 export const builtinPreflights: ReadonlyMap<string, TaskPreflight> = new Map(Object.entries<TaskPreflight>(tasks))

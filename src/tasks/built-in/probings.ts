@@ -2,9 +2,11 @@
 
 import { probing as http } from '../http/probing/index.ts'
 import type { TaskProbing } from '../preflight.ts'
+import { probing as redis } from '../redis/probing/index.ts'
 
 const tasks = {
   http,
+  redis,
 }
 
 export const builtinProbings: ReadonlyMap<string, TaskProbing> = new Map(Object.entries<TaskProbing>(tasks))

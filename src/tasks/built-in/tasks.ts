@@ -2,10 +2,12 @@
 
 import type { TaskFiring } from '../firing.ts'
 import { firing as http } from '../http/firing/index.ts'
+import { firing as redis } from '../redis/firing/index.ts'
 import { firing as script } from '../script/firing/index.ts'
 
 const tasks = {
   http,
+  redis,
   script,
 }
 

@@ -1,0 +1,156 @@
+/** One connection to one server. The library speaks on it and does nothing by itself: no queue, no retry, no reconnect. */
+
+import type { ConnectionOptions } from 'node:tls'
+import type { Command, Redis } from 'ioredis'
+import { errorKind } from '../../common/firing/connecting/error-kind.ts'
+import { Failure } from '../../common/firing/protocol/failures.ts'
+import { optionalPackage } from '../../common/firing/protocol/optional-package.ts'
+
+export type Library = { readonly Redis: typeof Redis; readonly Command: typeof Command }
+
+export function loadLibrary(): Promise<Library> {
+  return optionalPackage('ioredis', () => import('ioredis'))
+}
+
+export interface Way {
+  readonly host: string
+  readonly port: number
+  readonly tls: ConnectionOptions | undefined
+  /** Arguments of AUTH; none where there is no login. */
+  readonly login: readonly string[]
+  readonly database: number
+  readonly timeoutMs: number
+}
+
+/** An answer of the server that is an error. Its first word is its kind; its own text may have keys and values in it. */
+export class Refusal extends Failure {
+  readonly text: string
+
+  constructor(text: string) {
+    const [code = 'ERR'] = /^[A-Z]{2,20}\b/.exec(text) ?? []
+    const told = code === 'ERR' ? ` ${text.replace(/^ERR |, with args.*| script: .*/gs, '').slice(0, 100)}` : ''
+    super(`redis_${code.toLowerCase()}`, `REDIS_${code}${told}`)
+    this.text = text
+  }
+}
+
+export class Connection {
+  readonly client: Redis
+  readonly #library: Library
+  /** Told once, when it has ended. */
+  onEnd: (() => void) | undefined
+  /** How many answers it has had since it was opened. */
+  answers = 0
+  #error: unknown
+  #isOpen = false
+  #isCorked = false
+  #counted = { sent: 0, received: 0 }
+
+  constructor(library: Library, { host, port, tls }: Way) {
+    this.#library = library
+    this.client = new library.Redis({
+      ...{ host, port, ...(tls && { tls }), protocol: 2, lazyConnect: true, connectTimeout: 0, disconnectTimeout: 0 },
+      ...{
+        retryStrategy: null,
+        enableOfflineQueue: false,
+        autoResendUnfulfilledCommands: false,
+        autoResubscribe: false,
+      },
+      ...{ enableReadyCheck: false, disableClientInfo: true, maintNotifications: 'disabled' },
+    })
+    this.client.on('error', (error: unknown) => this.close(error))
+    this.client.once('end', () => this.close())
+  }
+
+  get isOpen(): boolean {
+    return this.#isOpen
+  }
+
+  /** Connects and logs in. Something is always asked, so that what is not Redis shows here. */
+  async open({ login, database, timeoutMs }: Way): Promise<this> {
+    const timer = setTimeout(() => this.close(new Failure('connect_timeout', '')), timeoutMs)
+    try {
+      await this.client.connect().catch((thrown: unknown) => Promise.reject(this.#failure(thrown)))
+      if (login.length > 0) await this.ask('auth', ...login)
+      if (database > 0) await this.ask('select', String(database))
+      // A user who may not PING is logged in all the same.
+      if (login.length === 0 && database === 0) await this.ask('ping').catch(unlessForbidden)
+      this.#isOpen = this.client.status === 'ready'
+      this.answers = 0
+      this.takeBytes()
+      return this
+    } catch (thrown) {
+      this.close()
+      throw thrown instanceof Failure && thrown.kind === 'closed' ? new Failure('closed', 'REDIS_HANDSHAKE') : thrown
+    } finally {
+      clearTimeout(timer)
+    }
+  }
+
+  ask(name: string, ...args: string[]): Promise<unknown> {
+    return this.send(new this.#library.Command(name, args, { replyEncoding: 'utf8' }))
+  }
+
+  /** What is sent in one turn goes in one write. Rejects with a {@link Refusal}, or with why the connection has ended. */
+  send(command: Command): Promise<unknown> {
+    const { stream } = this.client
+    if (!this.#isCorked) {
+      this.#isCorked = true
+      stream.cork()
+      queueMicrotask(() => process.nextTick(this.#uncork))
+    }
+    this.client.sendCommand(command)
+    return command.promise.then(this.#answered, this.#rejected)
+  }
+
+  readonly #uncork = (): void => {
+    this.#isCorked = false
+    this.client.stream.uncork()
+  }
+
+  readonly #answered = (answer: unknown): unknown => {
+    this.answers++
+    return answer
+  }
+
+  readonly #rejected = (thrown: unknown): never => {
+    if ((thrown as Error).name !== 'ReplyError') throw this.#failure(thrown)
+    this.answers++
+    throw new Refusal((thrown as Error).message)
+  }
+
+  /** Why it has ended. */
+  get failure(): unknown {
+    return this.#failure(undefined)
+  }
+
+  #failure(thrown: unknown): unknown {
+    const error = this.#error ?? thrown
+    if (error instanceof Failure || errorKind(error) !== 'other') return error
+    const isEnd = error === undefined || /Connection is closed|isn't writeable|aborted/.test(String(error))
+    return isEnd ? new Failure('closed', '') : new Failure('protocol', 'REDIS_NOT_REDIS')
+  }
+
+  /** Octets since this was last asked: over all executions they add up to what went over the connection. */
+  takeBytes(): { readonly sent: number; readonly received: number } {
+    const { bytesWritten = 0, bytesRead = 0 } = this.client.stream
+    const { sent, received } = this.#counted
+    this.#counted = { sent: Math.max(sent, bytesWritten), received: bytesRead }
+    return { sent: bytesWritten - sent, received: bytesRead - received }
+  }
+
+  /** What is in flight fails. @param error what with */
+  close(error?: unknown): void {
+    const { onEnd } = this
+    this.#error ??= error
+    this.#isOpen = false
+    this.onEnd = undefined
+    if (this.client.status !== 'end') this.client.disconnect()
+    this.client.stream?.destroy()
+    onEnd?.()
+  }
+}
+
+function unlessForbidden(thrown: unknown): void {
+  if (!(thrown instanceof Refusal) || thrown.kind !== 'redis_noperm') throw thrown
+}
