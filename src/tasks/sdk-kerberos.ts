@@ -17,7 +17,7 @@ export interface KerberosClient {
   readonly principal: string
   /** A token for the header `authorization: Negotiate …`, in base64. Servers take each once. @param service `HTTP@host` */
   negotiate(service: string): Promise<string>
-  /** Begins a conversation with a service, in the mechanism of Kerberos itself. @param service `postgres@host` */
+  /** Begins a conversation with a service, in the mechanism of Kerberos itself. @param service `postgres@host`, or a principal */
   begin(service: string): KerberosContext
 }
 

@@ -12,7 +12,7 @@ type Path = readonly PropertyKey[]
 type Finding = Omit<Problem, 'path'>
 
 /** Of these one at a time is sent. */
-const SCHEMES = ['basic', 'bearer', 'apiKey', 'oauth2'] as const
+const SCHEMES = ['basic', 'bearer', 'apiKey', 'oauth2', 'kerberos'] as const
 
 function isMap(value: unknown): value is RawMap {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -47,7 +47,49 @@ export function authProblems(raw: unknown, path: Path): Problem[] {
     )
     add(['oauth2', 'clientSecret'], credentialProblem(raw.oauth2.clientSecret))
   }
+  if (isMap(raw.kerberos)) {
+    const { principal, keytab, password, cache, service } = raw.kerberos
+    add(['kerberos'], loginProblem(raw.kerberos))
+    add(['kerberos', 'principal'], typeof principal === 'string' ? identityProblem(principal) : undefined)
+    add(['kerberos', 'keytab'], formProblem(keytab, KEYTAB))
+    add(['kerberos', 'password'], credentialProblem(password))
+    add(['kerberos', 'cache'], formProblem(cache, CACHE))
+    add(['kerberos', 'service'], formProblem(service, SERVICE))
+  }
   return problems
+}
+
+function loginProblem(kerberos: RawMap): Finding | undefined {
+  const given = ['keytab', 'password', 'cache'].filter((key) => kerberos[key] !== undefined)
+  if (given.length > 1) {
+    return { message: `\`${given[0]}\` and \`${given[1]}\` are both given`, hint: 'keep one way to log in' }
+  }
+  if (kerberos.password === undefined || kerberos.principal !== undefined) return undefined
+  return { message: '`password` is given without `principal`', hint: 'say whose it is, as `principal: alice`' }
+}
+
+interface Form extends Finding {
+  readonly pattern: RegExp
+}
+
+const KEYTAB: Form = {
+  pattern: /^(?:file:|FILE:)?\/\P{Cc}+$/u,
+  message: 'a keytab is named by its whole path on the node that fires',
+  hint: 'put the file on each node, and write `keytab: /run/secrets/load-test.keytab`',
+}
+const CACHE: Form = {
+  pattern: /^(?:(?:file:)?\/\P{Cc}+|[A-Z]+:\P{Cc}*)$/u,
+  message: 'a cache is named by its whole path on the node that fires, or as `klist` names it',
+  hint: 'write `cache: /tmp/krb5cc_load` or `cache: "KEYRING:persistent:1000"`; leave it out for the usual one',
+}
+const SERVICE: Form = {
+  pattern: /^[^\s\p{Cc}@/:{}]+(?:\/[^\s\p{Cc}@/{}]+)*(?:@[^\s\p{Cc}@/{}]+)?$/u,
+  message: 'this is no name of a service',
+  hint: 'write a name as `HTTP`, with its host as `HTTP@www.shop.example`, or `HTTP/www.shop.example@SHOP.EXAMPLE`',
+}
+
+function formProblem(value: unknown, { pattern, ...finding }: Form): Finding | undefined {
+  return typeof value !== 'string' || value === '' || pattern.test(value) ? undefined : finding
 }
 
 function urlProblem(value: unknown): Finding | undefined {

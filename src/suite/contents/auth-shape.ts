@@ -100,6 +100,32 @@ const oauth2 = z
     ],
   })
 
+const kerberos = z
+  .strictObject({
+    principal: identity(
+      'Principal',
+      'Who logs in, with or without the realm; that of the keytab or cache unless given.',
+      'load-test@SHOP.EXAMPLE',
+    ).optional(),
+    keytab: plain('Keytab', 'Path of a keytab on the node that fires.', '/run/secrets/load-test.keytab'),
+    password: credential('Password', 'Or the password of the principal.', 'env:SHOP_PASSWORD').optional(),
+    cache: plain(
+      'Credential cache',
+      'Or a cache on the node, which `kinit` has filled. With none of the three, the usual cache.',
+      'FILE:/tmp/krb5cc_load',
+    ),
+    service: plain(
+      'Service',
+      'Whom tickets are for, where it is not the usual name at the host of the URL: a name, `name@host`, or a principal `name/host@REALM`.',
+      'HTTP@www.shop.example',
+    ),
+  })
+  .meta({
+    title: 'Kerberos',
+    description: 'Tickets of a KDC, renewed before they expire: SPNEGO for HTTP (RFC 4559), GSSAPI for others.',
+    examples: [{ principal: 'load-test', keytab: '/run/secrets/load-test.keytab' }],
+  })
+
 const mtls = z
   .strictObject({
     cert: credential(
@@ -134,6 +160,7 @@ const authMapSchema = z.strictObject({
   bearer: credential('Bearer', 'A token (RFC 6750).', 'env:SHOP_TOKEN').optional(),
   apiKey: apiKey.optional(),
   oauth2: oauth2.optional(),
+  kerberos: kerberos.optional(),
   mtls: mtls.optional(),
 })
 

@@ -36,6 +36,20 @@ export interface OAuth2Auth {
   readonly parameters: Readonly<Record<string, string>>
 }
 
+/** With neither `keytab` nor `password`, the tickets are those of a cache. */
+export interface KerberosAuth {
+  readonly scheme: 'kerberos'
+  /** As it is, or a reference. */
+  readonly principal?: string | undefined
+  /** Path on the node. */
+  readonly keytab?: string | undefined
+  readonly password?: string | undefined
+  /** As the library names it; the usual one unless given. */
+  readonly cache?: string | undefined
+  /** `name`, `name@host` or `name/host@REALM`, in place of what the task would take. */
+  readonly service?: string | undefined
+}
+
 /** All references, to PEM, DER or PKCS #12. */
 export interface MutualTls {
   readonly cert: string
@@ -50,7 +64,7 @@ export interface Auth {
   /** Where it stands in the suite, for messages: `auth`, `scenarios[0].auth`, `scenarios[0].http.auth`. */
   readonly path: string
   /** What is sent with each request; null for nothing. */
-  readonly sent: BasicAuth | BearerAuth | ApiKeyAuth | OAuth2Auth | null
+  readonly sent: BasicAuth | BearerAuth | ApiKeyAuth | OAuth2Auth | KerberosAuth | null
   /** What the client shows when it connects; null for nothing. */
   readonly mtls: MutualTls | null
 }
@@ -68,14 +82,25 @@ export function buildAuth(...places: readonly PlacedShapedAuth[]): Auth | undefi
   return { path: formatPath(nearest.path), sent: buildSent(nearest.shaped), mtls: nearest.shaped.mtls ?? null }
 }
 
-function buildSent({ basic, bearer, apiKey, oauth2 }: Exclude<ShapedAuth, string | undefined>): Auth['sent'] {
+function buildSent({ basic, bearer, apiKey, oauth2, kerberos }: Exclude<ShapedAuth, string | undefined>): Auth['sent'] {
   if (basic !== undefined) return { scheme: 'basic', ...basic }
   if (bearer !== undefined) return { scheme: 'bearer', token: bearer }
   if (oauth2 !== undefined) return buildOAuth2(oauth2)
+  if (kerberos !== undefined) return buildKerberos(kerberos)
   if (apiKey === undefined) return null
   const { header, query = '', value } = apiKey
   if (header === undefined) return { scheme: 'apiKey', in: 'query', name: query, value }
   return { scheme: 'apiKey', in: 'header', name: header.toLowerCase(), value }
+}
+
+/** The library reads the files itself: `file:` before a path is no reference here. */
+function buildKerberos({ keytab, cache, ...rest }: Omit<KerberosAuth, 'scheme'>): KerberosAuth {
+  return {
+    scheme: 'kerberos',
+    ...rest,
+    ...(keytab !== undefined && { keytab: keytab.replace(/^file:/i, '') }),
+    ...(cache !== undefined && { cache: cache.replace(/^file:/, 'FILE:') }),
+  }
 }
 
 type ShapedOAuth2 = NonNullable<Exclude<ShapedAuth, string | undefined>['oauth2']>

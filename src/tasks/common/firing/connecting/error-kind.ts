@@ -50,6 +50,7 @@ const BY_PREFIX: readonly (readonly [prefix: string, kind: string])[] = [
   ['ERR_SSL_', 'tls'],
   ['CERT_', 'tls'],
   ['PROXY_', 'proxy'],
+  ['KRB_', 'kerberos'],
 ]
 
 /**
@@ -57,6 +58,7 @@ const BY_PREFIX: readonly (readonly [prefix: string, kind: string])[] = [
  *
  * - `connect_refused`, `connect_timeout`, `dns`, `tls`, `unreachable`: no connection
  * - `proxy`: the proxy cannot be connected to, or does not connect to the target
+ * - `kerberos`: there is no ticket for the target
  * - `connection_reset`: the connection was reset
  * - `closed`: the other side closed before the whole answer had come
  * - `protocol`: what came was not HTTP
@@ -108,6 +110,7 @@ const CAUSED: ReadonlySet<string> = new Set([
   'tls',
   'exhausted',
   'proxy',
+  'kerberos',
   'other',
 ])
 

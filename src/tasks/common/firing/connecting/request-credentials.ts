@@ -91,6 +91,9 @@ async function resolveSent(
       const token = await source.token(sent, path, (next) => renewed(`Bearer ${next}`))
       return { headers: { authorization: `Bearer ${token}` } }
     }
+    // Its tokens are made one by one.
+    case 'kerberos':
+      return {}
     case 'apiKey': {
       const value = await resolve('apiKey.value', sent.value)
       return sent.in === 'query' ? { query: [sent.name, value] } : { headers: { [sent.name]: value } }

@@ -63,8 +63,10 @@ export async function resolveAccess(
   }
 }
 
-/** Resolves all that a step refers to, before a run. @throws VajraError `TASK_SETUP_FAILED` */
+/** Resolves all that a step refers to, and tries its log-in at a KDC, before a run. @throws VajraError `TASK_SETUP_FAILED` */
 export async function tryAccess(endpoint: Endpoint, credentials: CredentialSource): Promise<void> {
   await resolveAccess(endpoint, { credentials })
   await Promise.all([...referencesIn(endpoint)].map((reference) => credentials.resolve(reference)))
+  if (endpoint.auth?.sent?.scheme !== 'kerberos') return
+  await (await import('../kerberos/kerberos-of.ts')).tryKerberos(endpoint.auth, credentials)
 }
