@@ -77,6 +77,8 @@ export interface TaskLanguage<Written = unknown, Parameters extends object = obj
   readonly answers?: readonly AnswerPart['kind'][]
   /** Whether its statuses are the codes of remote calls, 0 (OK) to 16, and not those of HTTP. */
   readonly hasCodes?: boolean
+  /** Whether a task of users' own with its name takes its place: there were such before it came with the program. */
+  readonly givesWay?: boolean
   /** Whether it sends the credentials that an `auth` around it gives. */
   readonly takesAuth?: boolean
   /** What may send its requests, where there is a choice that reports are to name. */

@@ -58,6 +58,48 @@ describe("tasks of users' own", () => {
     assert.doesNotMatch(stdout + stderr, /sesame/)
   })
 
+  it('take the place of a protocol that comes with the program under their name', () => {
+    const own = 'create: ({ get }, { secrets }) => ({ execute: () => ({ ok: true, data: get + secrets.password }) })'
+    const redis = { url: 'redis://nowhere.invalid', password: 'env:PASSWORD', get: '{{env.KEY}}' }
+    workshop.write({
+      '.config/vajra/tasks/redis.mjs': `export default ${definitionText('redis', own)}`,
+      's.json': { name: 's', scenarios: [{ name: 'a', load, redis, expect: { body: 'keysesame' } }] },
+    })
+    const ran = workshop.run('vajra run s.json -e KEY=key --preflight --json', { PASSWORD: 'sesame' })
+    assert.equal(ran.status, 0, ran.stderr + ran.stdout)
+    assert.equal(JSON.parse(ran.stdout).totals.succeeded, 3)
+    const listed = JSON.parse(workshop.run('vajra tasks --json').stdout)
+    assert.equal(JSON.stringify(listed).match(/"name":"redis"/g)?.length, 1)
+  })
+
+  it('share what they connect to, keep values for an iteration, and say what has gone out', () => {
+    const talk = `create(_, { share }) { const pool = share('pool', () => ({ opened: 0, released: 0 })); return {
+      async execute(run) {
+        if (run.parameters.say === 'unsent') { run.waiting(); return { ok: false, kind: 'no_line', error: 'none' } }
+        if (run.parameters.say === 'refuse') return { ok: false, kind: 'busy', error: 'no', answer: { status: 421 } }
+        if (run.kept('line') === undefined) {
+          run.waiting(); run.connected({ connecting: 7 }); run.sending()
+          run.keep('line', ++pool.opened, () => pool.released++)
+        }
+        return { ok: true, data: { data: run.kept('line') - pool.released } } } } }`
+    const steps = [
+      { name: 'open', talk: {} },
+      { name: 'again', talk: {}, expect: { body: '1' } },
+      { name: 'expected', talk: { say: 'refuse' }, expect: { status: 421 } },
+      { name: 'refused', talk: { say: 'refuse' }, continueOnError: true },
+      { name: 'unsent', talk: { say: 'unsent' } },
+    ]
+    workshop.write({
+      'talk.mjs': `export default ${definitionText('talk', talk)}`,
+      's.json': { name: 's', scenarios: [{ name: 'a', load, steps }] },
+    })
+    const { stdout, stderr } = workshop.run('vajra run s.json --tasks talk.mjs --json')
+    assert.ok(stdout.startsWith('{'), stderr)
+    const { succeeded, errors, unsent, statuses, timings } = JSON.parse(stdout).totals
+    assert.deepEqual([succeeded, errors, unsent, statuses], [9, { busy: 3, no_line: 3 }, 3, { 421: 6 }])
+    assert.deepEqual(Math.round(timings.connect.max), 7)
+  })
+
   it('keep a run from starting with their probes', () => {
     workshop.write({
       't/a.mjs': `export default ${definitionText('a', "probe(_, { secrets }) { throw new Error('no ' + secrets.key) }")}`,

@@ -71,6 +71,7 @@ export const PURE = [
   'src/tasks/*/language',
   'src/tasks/*/preflight',
   'src/tasks/built-in/languages.ts',
+  'src/tasks/built-in/language-of.ts',
   'src/tasks/built-in/explain.ts',
   'src/tasks/built-in/preflights.ts',
   'src/tasks/built-in/task-documents.ts',

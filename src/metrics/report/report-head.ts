@@ -3,7 +3,7 @@
 import { WINDOW_MS } from '../../base/clock.ts'
 import type { Expectation, Step } from '../../suite/contents/journey-spec.ts'
 import type { Scenario, Suite } from '../../suite/contents/spec.ts'
-import { builtinLanguages } from '../../tasks/built-in/languages.ts'
+import { builtinLanguageOf } from '../../tasks/built-in/language-of.ts'
 import type {
   CheckReport,
   Coverage,
@@ -202,14 +202,12 @@ function scenarioReport(
 }
 
 function isInsecure({ steps }: Scenario): boolean {
-  return steps.some(({ task }) => builtinLanguages.get(task.type)?.isInsecure?.(task.parameters) === true)
+  return steps.some(({ task }) => builtinLanguageOf(task)?.isInsecure?.(task.parameters) === true)
 }
 
 /** What sends the requests; null for none, and where it is not the same for all. */
 function driverOf({ steps }: Scenario): DriverName | null {
-  const drivers = new Set(
-    steps.flatMap(({ task }) => builtinLanguages.get(task.type)?.driverOf?.(task.parameters) ?? []),
-  )
+  const drivers = new Set(steps.flatMap(({ task }) => builtinLanguageOf(task)?.driverOf?.(task.parameters) ?? []))
   const [only] = drivers
   return drivers.size === 1 ? (only as DriverName) : null
 }

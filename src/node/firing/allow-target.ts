@@ -4,12 +4,13 @@ import type { Problem } from '../../base/errors.ts'
 import type { Suite } from '../../suite/contents/spec.ts'
 import type { TaskSpec } from '../../suite/contents/task-spec.ts'
 import { isTemplate } from '../../suite/templates/template.ts'
-import { builtinLanguages } from '../../tasks/built-in/languages.ts'
+import { builtinLanguageOf } from '../../tasks/built-in/language-of.ts'
 import { isAllowed, originOf } from '../../tasks/target-rules.ts'
 
 /** What a task connects to, as origins: first what it fires at. */
-export function originsOf({ type, parameters }: TaskSpec): string[] {
-  const urls = builtinLanguages.get(type)?.targetsOf?.(parameters) ?? [parameters.url]
+export function originsOf(task: TaskSpec): string[] {
+  const { parameters } = task
+  const urls = builtinLanguageOf(task)?.targetsOf?.(parameters) ?? [parameters.url]
   return urls.flatMap((url) => (typeof url === 'string' && URL.canParse(url) ? [originOf(new URL(url))] : []))
 }
 
@@ -34,8 +35,11 @@ export function refusedTargets(suite: Suite, allowed: readonly string[]): string
 }
 
 /** The `url` of a plugin that may lead anywhere, for it is known only when its template is filled in. */
-function openTargetsOf({ type, parameters: { url } }: TaskSpec): string[] {
-  return !builtinLanguages.has(type) && typeof url === 'string' && isTemplate(url) && !URL.canParse(url) ? [url] : []
+function openTargetsOf(task: TaskSpec): string[] {
+  const { url } = task.parameters
+  return builtinLanguageOf(task) === undefined && typeof url === 'string' && isTemplate(url) && !URL.canParse(url)
+    ? [url]
+    : []
 }
 
 /** The same, as errors of the suite, each where it is first asked for. */

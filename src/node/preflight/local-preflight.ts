@@ -7,7 +7,7 @@ import type { Suite } from '../../suite/contents/spec.ts'
 import { formatPath } from '../../suite/notation/show.ts'
 import { firedTasks } from '../../suite/steps/fired-tasks.ts'
 import { Deadline, processNow } from '../../system/deadline.ts'
-import { builtinLanguages } from '../../tasks/built-in/languages.ts'
+import { builtinLanguageOf } from '../../tasks/built-in/language-of.ts'
 import { builtinPreflights } from '../../tasks/built-in/preflights.ts'
 import type { Plugin } from '../../tasks/plugin.ts'
 import type { ProbeJob, ProbeResult } from '../../threads/side-threads/probe-messages.ts'
@@ -49,7 +49,7 @@ const FEW_NODES = 10
 /** Of the files that travel with a suite, those that are needed to connect to its targets. */
 export function connectingFiles(suite: Suite, files: AttachedFiles = new Map()): AttachedFiles {
   const names = firedTasks(suite).flatMap(({ task }) => {
-    return builtinLanguages.get(task.type)?.connectingFilesOf?.(task.parameters) ?? []
+    return builtinLanguageOf(task)?.connectingFilesOf?.(task.parameters) ?? []
   })
   return new Map([...files].filter(([name]) => names.includes(name)))
 }

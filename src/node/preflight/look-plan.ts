@@ -2,7 +2,7 @@
 
 import type { Suite } from '../../suite/contents/spec.ts'
 import { type FiredTask, firedTasks } from '../../suite/steps/fired-tasks.ts'
-import { builtinLanguages } from '../../tasks/built-in/languages.ts'
+import { builtinLanguageOf } from '../../tasks/built-in/language-of.ts'
 import { builtinPreflights } from '../../tasks/built-in/preflights.ts'
 import type { CredentialUse, PlannedTarget } from '../../threads/side-threads/probe-messages.ts'
 import { originsOf } from '../firing/allow-target.ts'
@@ -24,7 +24,7 @@ export function planLooks(suite: Suite, refused: readonly string[]): LookPlan {
   const fired = firedTasks(suite)
   const allowed = fired.filter(({ task }) => !originsOf(task).some((origin) => refused.includes(origin)))
   const targets = [...builtinPreflights].flatMap(([type, preflight]) =>
-    preflight.plan(allowed.filter(({ task }) => task.type === type)).map((target) => ({ type, target })),
+    preflight.plan(allowed.filter(({ task }) => task.type === type && !task.isOwn)).map((target) => ({ type, target })),
   )
   return {
     targets: targets.slice(0, MOST_TARGETS),
@@ -45,11 +45,11 @@ function credentialsOf(fired: readonly FiredTask[], refused: readonly string[]):
         .some((origin) => refused.includes(origin))
     )
       continue
-    const language = builtinLanguages.get(type)
+    const language = builtinLanguageOf(task)
     const used = language?.credentialsOf === undefined ? parameters : language.credentialsOf(parameters)
     if (used === undefined) continue
     const key = JSON.stringify([type, used])
-    if (!uses.has(key)) uses.set(key, { path, type, parameters })
+    if (!uses.has(key)) uses.set(key, { path, ...task })
   }
   return [...uses.values()].slice(0, MOST_CREDENTIALS)
 }

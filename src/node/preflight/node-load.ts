@@ -4,7 +4,7 @@ import type { Pause, Step } from '../../suite/contents/journey-spec.ts'
 import type { Scenario, Suite } from '../../suite/contents/spec.ts'
 import { createProfile } from '../../suite/load/planned/profile.ts'
 import { type FiredTask, firedTasks } from '../../suite/steps/fired-tasks.ts'
-import { builtinLanguages } from '../../tasks/built-in/languages.ts'
+import { builtinLanguageOf } from '../../tasks/built-in/language-of.ts'
 import { medianMs, type SeenTarget } from '../../tasks/preflight.ts'
 import { originsOf } from '../firing/allow-target.ts'
 
@@ -79,8 +79,8 @@ function scenarioLoad(
   const { maxInFlight } = load
   const rate = createProfile(load).peakRate * share
   const cpu = perIteration(scenario, (step) => {
-    const { type, parameters } = (scenario.steps[step] as Step).task
-    return builtinLanguages.get(type)?.leastCpuUs?.(parameters) ?? 0
+    const { task } = scenario.steps[step] as Step
+    return builtinLanguageOf(task)?.leastCpuUs?.(task.parameters) ?? 0
   })
   return {
     ...about,

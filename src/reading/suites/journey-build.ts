@@ -12,6 +12,7 @@ import type { TaskSpec } from '../../suite/contents/spec.ts'
 import { readMeasures } from '../../suite/measures/measures.ts'
 import type { RawMap } from '../../suite/notation/raw.ts'
 import { StepNames } from '../../suite/steps/step-names.ts'
+import { builtinLanguages } from '../../tasks/built-in/languages.ts'
 import type { TaskLanguages } from '../../tasks/language.ts'
 import type { ShapedStep, ShapedThink } from './journey-shape.ts'
 import type { ShapedScenario } from './shape.ts'
@@ -136,12 +137,13 @@ class JourneyBuilder {
     const { connections } = around
     const surroundings = { path: [...around.path, type], target, auth, connections }
     const parameters = language?.build?.(written, surroundings) ?? written
+    const isOwn = builtinLanguages.has(type) && builtinLanguages.get(type) !== language
     const index = this.#steps.length
     const step: Step = {
       name: name ?? entry.name ?? this.#names.derive(language?.nameOf?.(written) ?? type),
       group: around.group,
       tags: { ...around.tags, ...entry.tags },
-      task: { type, parameters: parameters as TaskSpec['parameters'] },
+      task: { type, parameters: parameters as TaskSpec['parameters'], ...(isOwn && { isOwn }) },
       when: readCondition(entry.when, []).condition,
       repeat: entry.repeat ?? 1,
       continueOnError: entry.continueOnError ?? around.continueOnError,

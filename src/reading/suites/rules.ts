@@ -54,7 +54,8 @@ export function ruleProblems(document: unknown, tasks: TaskLanguages, files: rea
     const inner = { ...firing, connections: [own, connection] }
     problems.push(...connectionProblems(own), ...scenarioProblems(scenario, path))
     problems.push(...journeyProblems(scenario, inner, path), ...lastPauseRemarks(scenario, path))
-    problems.push(...codeProblems(document, scenario, index, [...tasks.keys()]))
+    const stepsOnly = [...tasks].flatMap(([name, { givesWay }]) => (givesWay ? [name] : []))
+    problems.push(...codeProblems(document, scenario, index, [...tasks.keys()], stepsOnly))
   }
   for (const name of ['setup', 'teardown'] as const) problems.push(...onceProblems(name, document[name], firing))
   problems.push(...valueProblems(document, firedTexts(tasks), files))

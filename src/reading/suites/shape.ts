@@ -16,6 +16,7 @@ import { loadSchema, maxInFlightSchema } from '../../suite/load/written/load-sha
 import { strayKeys } from '../../suite/notation/issues.ts'
 import { durationLeaf } from '../../suite/notation/leaves.ts'
 import { nameLeaf } from '../../suite/notation/name-leaf.ts'
+import { isKeptName } from '../../tasks/built-in/language-of.ts'
 import { builtinLanguages } from '../../tasks/built-in/languages.ts'
 import type { TaskLanguages } from '../../tasks/language.ts'
 import { languageOfPlugin } from '../../tasks/own/language/index.ts'
@@ -264,9 +265,9 @@ export function suiteShape(tasks: TaskLanguages) {
 export type ShapedSuite = z.output<ReturnType<typeof suiteShape>>
 export type ShapedScenario = ShapedSuite['scenarios'][number]
 
-/** Tasks take the place of none that comes with the program, and of no key of scenarios. */
+/** Tasks take the place of none that keeps its name, and of no key of scenarios. */
 export function isFreeName(name: string): boolean {
-  return !builtinLanguages.has(name) && !RESERVED_TASK_NAMES.includes(name)
+  return !isKeptName(name) && !RESERVED_TASK_NAMES.includes(name)
 }
 
 /**

@@ -21,8 +21,17 @@ export const INSTEAD_IN_CODE: Readonly<Record<string, string>> = {
   retry: 'write a loop in the script',
 }
 
-/** @param tasks names of all that can be fired */
-export function codeProblems(document: RawMap, scenario: RawMap, index: number, tasks: readonly string[]): Problem[] {
+/**
+ * @param tasks names of all that can be fired
+ * @param stepsOnly of those that code cannot call
+ */
+export function codeProblems(
+  document: RawMap,
+  scenario: RawMap,
+  index: number,
+  tasks: readonly string[],
+  stepsOnly: readonly string[],
+): Problem[] {
   const code = scenario[CODE_TASK]
   if (code === undefined) return []
   const path = ['scenarios', index]
@@ -41,8 +50,20 @@ export function codeProblems(document: RawMap, scenario: RawMap, index: number, 
     })
   }
   const sources = placedSources(document).flatMap(({ name, scenario: of }) => ((of ?? index) === index ? [name] : []))
+  const uncalled = (isMap(code) && Array.isArray(code.tasks) ? code.tasks : []).flatMap((name: unknown, at) => {
+    if (typeof name !== 'string' || !stepsOnly.includes(name)) return []
+    const hint = 'write the scenario with `steps`; or import a client from npm in the script'
+    return [
+      {
+        path: formatPath([...path, CODE_TASK, 'tasks', at]),
+        message: `${name} is for steps, and scripts cannot call it`,
+        hint,
+      },
+    ]
+  })
   return [
     ...useless,
+    ...uncalled,
     ...unknown('tasks', 'task', tasks, PLUGIN_HINT),
     ...unknown('sources', 'source of data', sources, 'name it as `data` of the suite does'),
   ]

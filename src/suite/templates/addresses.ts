@@ -10,7 +10,6 @@ const WHOLE: ReadonlySet<unknown> = new Set(['socket', 'serverName'])
 /** What is sent, or looked for in answers: a `url` in there leads nowhere. */
 const CONTENTS: ReadonlySet<string> = new Set([
   ...['json', 'form', 'multipart', 'headers', 'body', 'variables', 'data', 'env'],
-  ...['message', 'messages', 'metadata', 'send', 'value', 'command', 'commands', 'query'],
   ...['extract', 'expect', 'measure', 'until', 'thresholds'],
 ])
 

@@ -36,17 +36,20 @@ export function openCredentials({ port, log }: CredentialOptions): CredentialSou
  *
  * @throws VajraError `TASK_SETUP_FAILED`, naming the reference and never the value
  */
-export async function resolveSecrets(
-  type: string,
-  parameters: TaskParameters,
-  source: CredentialSource = new Keeper(),
-): Promise<Record<string, string>> {
-  if (builtinTasks.get(type)?.tryCredentials !== undefined) return {}
-  return secretsOf(parameters, source)
+export const resolveSecrets = secretsAmong(builtinTasks)
+
+function secretsAmong(tasks: typeof builtinTasks) {
+  return async (
+    type: string,
+    parameters: TaskParameters,
+    source: CredentialSource = new Keeper(),
+  ): Promise<Record<string, string>> =>
+    tasks.get(type)?.tryCredentials === undefined ? secretsOf(parameters, source) : {}
 }
 
-/** This module, with these tasks too. */
+/** This module, with these tasks too, in the place of those of their names. */
 export function withPlugins(plugins: readonly Plugin[]) {
   const own = plugins.map((plugin) => [plugin.name, firingOfPlugin(plugin)] as const)
-  return { builtinTasks: new Map([...own, ...builtinTasks]), rehearse, openCredentials, resolveSecrets }
+  const all = new Map([...builtinTasks, ...own])
+  return { builtinTasks: all, rehearse, openCredentials, resolveSecrets: secretsAmong(all) }
 }

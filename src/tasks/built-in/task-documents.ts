@@ -21,5 +21,6 @@ export function taskDocuments(version?: string, plugins: readonly Plugin[] = [])
   )
   const builtIn =
     version === undefined ? documents : documents.map((task) => ({ ...task, version, source: 'vajra-mesh' }))
-  return [...builtIn, ...plugins.map(({ url: _, ...told }) => told)]
+  const kept = builtIn.filter(({ name }) => !plugins.some((plugin) => plugin.name === name))
+  return [...kept, ...plugins.map(({ url: _, ...told }) => told)]
 }

@@ -17,6 +17,7 @@ import type {
 } from '../between/messages.ts'
 import { Confirmation } from './confirmation.ts'
 import type { StepTask } from './iterations/step-task.ts'
+import { tasksOfSuite } from './iterations/task-port.ts'
 import type { ThreadMeter } from './iterations/thread-meter.ts'
 import { packWindows } from './iterations/window-posting.ts'
 import { buildScenarios, type RunScenario, type ThreadSurroundings, type WorkOf } from './run-scenarios.ts'
@@ -170,7 +171,7 @@ export class ThreadRuns {
     const lease = new LeaseReader(message.lease)
     const shared = { run, inFlight: counters, turns, rows, limits, lease, credentials }
     const { guard, tasks: builtIn } = this.#thread
-    const module = (guard && run.plugins && builtIn.withPlugins?.(run.plugins)) ?? builtIn
+    const module = guard === undefined ? builtIn : tasksOfSuite(builtIn, run.suite, run.plugins)
     const scenarios = buildScenarios(shared, { ...this.#thread, tasks: module, workOf }, message.scenarios)
     const tasks = scenarios.flatMap((scenario) => scenario.tasks)
     let cleaned: Promise<void> | undefined

@@ -8,7 +8,8 @@ import { messageOf, VajraError } from '../../base/errors.ts'
 import { Keeper } from '../../credentials/keeper.ts'
 import { Deadline } from '../../system/deadline.ts'
 import { builtinProbings } from '../../tasks/built-in/probings.ts'
-import { builtinTasks, resolveSecrets } from '../../tasks/built-in/registry.ts'
+import { builtinTasks } from '../../tasks/built-in/tasks.ts'
+import { secretsOf } from '../../tasks/own/firing/secrets.ts'
 import type { SeenTarget } from '../../tasks/preflight.ts'
 import type { CredentialSeen, CredentialUse, PlannedTarget, ProbeJob, ProbeResult } from './probe-messages.ts'
 
@@ -31,14 +32,13 @@ async function answer(job: ProbeJob): Promise<ProbeResult> {
 }
 
 async function lookFor(
-  { path, type, parameters }: CredentialUse,
+  { path, type, isOwn, parameters }: CredentialUse,
   node: string,
   keeper: Keeper,
   deadline: Deadline,
 ): Promise<CredentialSeen> {
-  const resolved =
-    builtinTasks.get(type)?.tryCredentials?.(parameters, node, keeper, builtinTasks) ??
-    resolveSecrets(type, parameters, keeper)
+  const builtIn = isOwn ? undefined : builtinTasks.get(type)
+  const resolved = builtIn?.tryCredentials?.(parameters, node, keeper, builtinTasks) ?? secretsOf(parameters, keeper)
   const found = resolved.then(
     (): CredentialSeen => ({ path, problem: null }),
     (error: unknown): CredentialSeen => {

@@ -1,5 +1,6 @@
 /** What a node asks of the thread that looks at targets and credentials, and what it is told. */
 
+import type { TaskSpec } from '../../suite/contents/task-spec.ts'
 import type { ProbeOptions, SeenTarget } from '../../tasks/preflight.ts'
 
 /** A target, as its task plans to look at it. */
@@ -10,11 +11,9 @@ export interface PlannedTarget {
 }
 
 /** A task whose credentials are looked for. */
-export interface CredentialUse {
+export interface CredentialUse extends TaskSpec {
   /** Place in the suite. */
   readonly path: string
-  readonly type: string
-  readonly parameters: Readonly<Record<string, unknown>>
 }
 
 /** A credential that was looked for. */

@@ -105,6 +105,7 @@ type WithHeaders = Endpoint & { readonly headers?: Readonly<Record<string, strin
 /** What the languages of all such tasks say alike. */
 export const endpointLanguage = {
   takesAuth: true,
+  givesWay: true,
   filesOf: (raw, path) => (isMap(raw) ? authorityFiles(raw, path) : []),
   targetsOf: ({ origin, auth, proxy, socket }) => [
     socket === undefined ? origin : `unix:${socket}`,

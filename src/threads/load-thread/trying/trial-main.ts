@@ -10,7 +10,7 @@ import type { FromTrial, ToTrial, TrialJob } from '../../between/trial-messages.
 import { boundedLog } from '../bounded-log.ts'
 import { catchPrinting } from '../guarding/printing.ts'
 import { thrownText } from '../guarding/thrown.ts'
-import type { TaskModule } from '../iterations/task-port.ts'
+import { type TaskModule, tasksOfSuite } from '../iterations/task-port.ts'
 import type { Audience } from './seen-step.ts'
 import { seenTasks } from './seen-tasks.ts'
 import { ShownTexts } from './shown-texts.ts'
@@ -23,7 +23,7 @@ async function main(): Promise<void> {
   const post = (message: FromTrial): void => port.postMessage(message)
   const log = (level: LogLevel, message: string): void => post({ type: 'log', level, message })
   const builtIn = (await import(job.tasksUrl)) as TaskModule
-  const tasks = builtIn.withPlugins?.(job.plugins ?? []) ?? builtIn
+  const tasks = tasksOfSuite(builtIn, job.suite, job.plugins)
   // Asked for on this thread: there is no other that would ask too.
   const credentials = tasks.openCredentials?.({ port: null, log })
   const hide = (text: string): void => {
