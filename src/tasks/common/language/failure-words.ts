@@ -1,6 +1,7 @@
 /** What codes of Node.js, OpenSSL and the system mean for a target, and what to do: for pre-flight and for reports. */
 
 import type { FailureWords } from '../../language.ts'
+import { explainKerberos } from './kerberos-words.ts'
 
 const words = (what: string, hint: string): FailureWords => ({ what, hint })
 
@@ -124,6 +125,7 @@ export function explainFailure(cause: string): FailureWords | undefined {
   if (unreached !== undefined) {
     return words(`is behind a proxy that ${unreached.what}`, 'start the proxy, or check its address in `proxy`')
   }
+  if (code.startsWith('KRB_')) return explainKerberos(code)
   if (/CERTIFICATE_REQUIRED|HANDSHAKE_FAILURE/.test(code)) return CERTIFICATE_WANTED
   if (/ALERT_(BAD_CERTIFICATE|UNKNOWN_CA|CERTIFICATE_\w+|ACCESS_DENIED|UNSUPPORTED_CERTIFICATE)/.test(code)) {
     return CERTIFICATE_REFUSED
