@@ -1,12 +1,23 @@
 /**
  * `npm run smoke`: packs the package, looks at what is in it, installs it into an empty folder as a user would, and
- * uses it there: version, library, a two-second run against the example target. Then the same from the git URL of this
+ * uses it there: version, library, a two-second run against the example target. Then without the optional packages, and from the git URL of this
  * checkout, as it is committed. Says what it has seen; exits with 1 at the first thing that is wrong.
  */
 
 import assert from 'node:assert/strict'
 import { type ChildProcess, execFileSync, spawn, spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
+import {
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  type Stats,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -19,6 +30,8 @@ const work = mkdtempSync(join(tmpdir(), 'vajra-smoke-'))
 /** Of the installation at hand. */
 let folder = ''
 
+const MOST_MB = 130
+
 /** What may be in the package, and nothing else. */
 const PUBLISHED = [
   /^dist\/(src|bin)\/.+\.(js|js\.map|d\.ts)$/,
@@ -26,9 +39,10 @@ const PUBLISHED = [
   /^dist\/LICENSES\.txt$/,
   /^schema\/suite\.schema\.json$/,
   /^examples\/(jobs\/)?[\w-]+\.(yaml|json|csv|png)$/,
+  /^examples\/protocols\/[\w/-]+\.(yaml|proto|csv|sql)$/,
   /^examples\/(scripts|tasks(\/[\w-]+)?)\/[\w.-]+\.(ts|js|yaml|json|md)$/,
   /^(README|ARCHITECTURE|CHANGELOG)\.md$/,
-  /^(docs|docs\/internals|bench)\/[\w-]+\.md$/,
+  /^(docs|docs\/internals|docs\/protocols|bench)\/[\w-]+\.md$/,
   /^LICENSE$/,
   /^package\.json$/,
 ]
@@ -108,11 +122,11 @@ function check(path: string, command: string, args: readonly string[]): string {
 }
 
 /** @param source as `npm install` takes it */
-function install(path: string, name: string, source: string): void {
+function install(path: string, name: string, source: string, ...flags: string[]): void {
   folder = join(work, name)
   mkdirSync(folder)
   writeFileSync(join(folder, 'package.json'), '{ "private": true }\n')
-  check(path, 'npm', ['install', '--no-audit', '--no-fund', '--no-progress', ...DOWNLOADS, source])
+  check(path, 'npm', ['install', '--no-audit', '--no-fund', '--no-progress', ...DOWNLOADS, ...flags, source])
   console.log(`installed into an empty folder: ${name}`)
 }
 
@@ -184,7 +198,8 @@ function checkOwnCode(path: string, url: string): void {
   console.log('a script and a plugin: typed, bundled and run')
 }
 
-async function checkRun(path: string): Promise<void> {
+/** @param more what else is tried while the target runs */
+async function checkRun(path: string, more = checkOwnCode): Promise<void> {
   const { target, url } = await startTarget()
   try {
     const scenario = { name: 'fast', load: { rate: '100/s', duration: '2s' }, http: '/fast' }
@@ -197,10 +212,33 @@ async function checkRun(path: string): Promise<void> {
       { status: 'completed', complete: true, scheduled: 200, sent: 200, succeeded: 200 },
     )
     console.log(`npx vajra run: ${sent} sent, ${succeeded} succeeded, p99 ${report.totals.latency.p99} ms`)
-    checkOwnCode(path, url)
+    more(path, url)
   } finally {
     target.kill('SIGKILL')
   }
+}
+
+/** By the blocks that it takes on the disk, which are more than its bytes. */
+function checkSize(): void {
+  const modules = join(folder, 'node_modules')
+  const all = readdirSync(modules, { recursive: true, encoding: 'utf8' }).map((path) => lstatSync(join(modules, path)))
+  const sizeOf = (bytes: (file: Stats) => number): number => all.reduce((sum, file) => sum + bytes(file), 0) / 1e6
+  const [files, disk] = [sizeOf((file) => (file.isFile() ? file.size : 0)), sizeOf(({ blocks }) => blocks * 512)]
+  console.log(`the installation has ${files.toFixed(0)} MB, and takes ${disk.toFixed(0)} MB of this disk`)
+  assert.ok(files < MOST_MB, `an installation has less than ${MOST_MB} MB`)
+}
+
+/** A protocol whose client is not installed says which package it needs. */
+function checkMissingClient(path: string, url: string): void {
+  const redis = { url: url.replace('http:', 'redis:'), command: 'PING' }
+  writeFileSync(
+    join(folder, 'redis.json'),
+    JSON.stringify({ name: 'r', scenarios: [{ name: 'r', load: { users: 1, iterations: 1 }, redis }] }),
+  )
+  const { status, stderr } = run(path, 'npx', ['vajra', 'run', 'redis.json'])
+  assert.notEqual(status, 0)
+  assert.match(stderr, /npm install ioredis/)
+  console.log('without the optional packages: HTTP is fired, and a protocol names its package')
 }
 
 async function checkPage(): Promise<void> {
@@ -218,12 +256,16 @@ async function checkPage(): Promise<void> {
 
 try {
   const path = pathWithThisNode()
-  install(path, 'tarball', pack())
+  const tarball = pack()
+  install(path, 'tarball', tarball)
+  checkSize()
   checkVersion(path)
   checkRefusal()
   checkLibrary(path)
   await checkRun(path)
   await checkPage()
+  install(path, 'lean', tarball, '--omit=optional')
+  await checkRun(path, checkMissingClient)
   if (existsSync(join(root, '.git'))) {
     install(path, 'git', `git+${pathToFileURL(root)}`)
     checkVersion(path)

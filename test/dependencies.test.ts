@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { ONLY_BUNDLED } from './support/bundled.ts'
 import { others, packageOf, program, root, type SourceFile } from './support/sources.ts'
 
 interface Manifest {
@@ -38,7 +39,8 @@ describe('dependencies', () => {
   }
 
   it('of the program are declared, and what is declared is used', () => {
-    const declared = Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies })
+    const bundled = Object.keys(manifest.devDependencies).filter((name) => ONLY_BUNDLED.test(name))
+    const declared = [...Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies }), ...bundled]
     assert.deepEqual([...packagesOf(program.filter((file) => !isOfPage(file)))].sort(), declared.sort())
   })
 
@@ -53,7 +55,9 @@ describe('dependencies', () => {
       [...used].filter((name) => !declared.includes(name)),
       [],
     )
-    const idle = Object.keys(manifest.devDependencies).filter((name) => !used.has(name) && !TOOLS.includes(name))
+    const idle = Object.keys(manifest.devDependencies).filter(
+      (name) => !used.has(name) && !TOOLS.includes(name) && !ONLY_BUNDLED.test(name),
+    )
     assert.deepEqual(idle, [])
   })
 

@@ -89,8 +89,10 @@ function addProgram(): void {
     'deploy/image/*.js',
   ])
   const bundler = globSync('node_modules/@esbuild/linux-*')
+  // Calls the system's GSSAPI library, which an image that is built on this one may have.
+  const caller = globSync('node_modules/@koromix/koffi-linux-*')
   const filter = (path: string): boolean => !/\.(d\.[cm]?ts|map)$/.test(path)
-  for (const path of [...own, ...loadedPackages(), ...bundler])
+  for (const path of [...own, ...loadedPackages(), ...bundler, ...caller])
     cpSync(path, join(image, PROGRAM, path), { recursive: true, filter })
   // A checkout may be readable by its owner alone.
   for (const entry of readdirSync(join(image, PROGRAM), { recursive: true, withFileTypes: true })) {

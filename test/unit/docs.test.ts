@@ -12,6 +12,7 @@ import { METRIC_ALIASES, METRICS } from '../../src/metrics/thresholds/threshold-
 import { parseSuite } from '../../src/reading/suites/parse.ts'
 import { CURVE_NAMES } from '../../src/suite/load/written/profile-shape.ts'
 import { httpMapSchema } from '../../src/tasks/http/language/http-schema.ts'
+import { ONLY_BUNDLED } from '../support/bundled.ts'
 
 const root = join(import.meta.dirname, '../..')
 const read = (name: string): string => readFileSync(join(root, name), 'utf8')
@@ -21,6 +22,7 @@ interface Manifest {
   readonly files: readonly string[]
   readonly scripts: Readonly<Record<string, string>>
   readonly dependencies: Readonly<Record<string, string>>
+  readonly devDependencies: Readonly<Record<string, string>>
   readonly optionalDependencies: Readonly<Record<string, string>>
 }
 
@@ -139,12 +141,14 @@ describe('what users read', () => {
   it('has the dependencies, their versions and licences', () => {
     const rows = tableRows('docs/dependencies.md', '| package |').map(cells)
     const named = Object.fromEntries(rows.map(([name = '', , , version, licence]) => [name, [version, licence]]))
-    const declared = Object.entries({ ...manifest.dependencies, ...manifest.optionalDependencies }).map(
-      ([name, version]) => {
-        const { license } = JSON.parse(read(`node_modules/${name}/package.json`)) as { license: string }
-        return [`\`${name}\``, [version, license]]
-      },
-    )
+    const bundled = Object.entries(manifest.devDependencies).filter(([name]) => ONLY_BUNDLED.test(name))
+    const declared = [
+      ...Object.entries({ ...manifest.dependencies, ...manifest.optionalDependencies }),
+      ...bundled,
+    ].map(([name, version]) => {
+      const { license } = JSON.parse(read(`node_modules/${name}/package.json`)) as { license: string }
+      return [`\`${name}\``, [version, license]]
+    })
     assert.deepEqual(named, Object.fromEntries(declared))
     for (const row of rows) for (const cell of row) assert.notEqual(cell, '')
   })
