@@ -286,7 +286,11 @@ describe('architecture', () => {
 
   it('has a line in ARCHITECTURE.md, or on the page that it names, for every folder', () => {
     const read = (page: string) => readFileSync(join(root, page), 'utf8')
-    const pages = [...read('ARCHITECTURE.md').matchAll(/\(([\w/-]+\.md)#rooms\)/g)].map(([, page]) => page!)
+    const found = new Set(['ARCHITECTURE.md'])
+    for (const from of found) {
+      for (const [, page] of read(from).matchAll(/\(([\w/-]+\.md)#rooms\)/g)) found.add(join(dirname(from), page!))
+    }
+    const pages = [...found].slice(1)
     const text = [read('ARCHITECTURE.md'), ...pages.map((page) => read(page).split('## Rooms')[1])].join('\n')
     const told = [...text.matchAll(/^\| `((?:src|bin)[\w/-]*)` \|/gm)].map(([, folder]) => folder)
     const folders = new Set(program.map(({ path }) => dirname(path)).filter((folder) => folder !== 'src'))

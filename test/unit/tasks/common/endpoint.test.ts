@@ -91,8 +91,8 @@ describe('a client that is not installed', () => {
       optionalPackage(name, () => import(name)),
       {
         code: 'TASK_SETUP_FAILED',
-        message: 'the package no-such-client is not installed on this node',
-        hint: /npm install no-such-client/,
+        message: 'the package no-such-client is not installed on this node (npm install no-such-client)',
+        hint: /--omit=optional/,
       },
     )
   })

@@ -11,9 +11,14 @@ export async function optionalPackage<T>(name: string, load: () => Promise<T>): 
     return await load()
   } catch (thrown) {
     if (!/MODULE_NOT_FOUND$/.test(String((thrown as { code?: unknown }).code))) throw thrown
-    throw new VajraError('TASK_SETUP_FAILED', `the package ${name} is not installed on this node`, {
-      hint: `install vajra-mesh without --omit=optional, or beside it: npm install ${name}`,
-      cause: thrown,
-    })
+    // Of a set-up that fails, other nodes are told the message alone.
+    throw new VajraError(
+      'TASK_SETUP_FAILED',
+      `the package ${name} is not installed on this node (npm install ${name})`,
+      {
+        hint: 'install it beside vajra-mesh, or that without --omit=optional',
+        cause: thrown,
+      },
+    )
   }
 }
