@@ -1,5 +1,5 @@
 /**
- * What the main thread and a load thread say to each other: a few control messages a second, and one transferred
+ * What the main thread and a load thread say to each other: a few control messages a second, and one
  * buffer per window. Never a message per request. Leases do not travel as messages: a thread reads its deadline from
  * shared memory (`lease-cell.ts`), so that it needs no turn of its event loop to learn of it.
  */

@@ -19,8 +19,9 @@ async function main(): Promise<void> {
   const port = parentPort
   if (port === null) throw new Error('thread-main runs as a worker thread only')
   const { index, tasksUrl, ticker, pacing, guard: guarded } = workerData as ThreadData
-  const post = (message: FromGuard['guarded'], transfer: readonly ArrayBuffer[] = []): void =>
-    port.postMessage(guarded === undefined ? message : { guarded: message }, transfer)
+  // Nothing is transferred: once one buffer is detached, V8 compiles the thread anew, with a check at every typed array.
+  const post = (message: FromGuard['guarded']): void =>
+    port.postMessage(guarded === undefined ? message : { guarded: message })
   const tasks = (await import(tasksUrl)) as TaskModule
   const cell = new PacingCell(pacing)
   const mode = () => cell.mode

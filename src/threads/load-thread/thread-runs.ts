@@ -26,7 +26,7 @@ import { ThreadRun, type ThreadRunOptions } from './thread-run.ts'
 /** How long a task's cleanup may hold up the end of its run. */
 const CLEANUP_MS = 5000
 
-export type Post = (message: FromThread, transfer?: readonly ArrayBuffer[]) => void
+export type Post = (message: FromThread) => void
 
 /** What a thread gives its runs. */
 interface RunSurroundings extends Omit<ThreadSurroundings, 'workOf'>, Pick<ThreadRunOptions, 'guard'> {
@@ -191,8 +191,7 @@ export class ThreadRuns {
       clock: this.#thread.clock,
       meter: this.#thread.meter,
       postWindow: (sequence, windows, second) => {
-        const packed = packWindows(windows)
-        this.#post({ type: 'window', runId, sequence, windows: packed.windows, second }, [packed.buffer])
+        this.#post({ type: 'window', runId, sequence, windows: packWindows(windows).windows, second })
       },
       onOver: () => void this.#finish(runId, cleanup, run.handsBack === true ? givenIn(scenarios) : {}),
     })

@@ -74,7 +74,7 @@ export class WindowPosting {
 }
 
 /**
- * Moves the histograms of windows into one buffer, to be transferred instead of copied.
+ * Moves the histograms of windows into one buffer, which is copied in one go.
  *
  * @returns the same windows over the new buffer, and the buffer
  */
