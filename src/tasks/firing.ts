@@ -12,6 +12,8 @@ import type { MetricUnit, TaskContext, TaskDefinition, TaskInstance, TaskParamet
 
 /** Where a task runs. What is left out here, it has of its own. */
 export interface FiringContext extends TaskContext {
+  /** Id of the run: the same on all nodes, and in no other. */
+  readonly run?: string
   /** The credentials of the run. */
   readonly credentials?: CredentialSource
   /** Values that stay the same in the whole run. */

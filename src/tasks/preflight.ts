@@ -63,6 +63,8 @@ export interface ProbeOptions {
   /** Everything is told by then, whatever has not answered: on the clock of `processNow`. */
   readonly endsAt: number
   readonly credentials: CredentialSource
+  /** Rules of `--allow-target`, for addresses that a target names. */
+  readonly allowTargets?: readonly string[]
   /** Files that travel with the suite and are needed to connect. */
   readonly attachments?: AttachedFiles | undefined
 }

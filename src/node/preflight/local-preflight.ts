@@ -68,6 +68,7 @@ export async function localPreflight(options: LocalPreflightOptions): Promise<re
       targets,
       credentials,
       attachments: options.attachments,
+      allowTargets: allowTarget,
       repeats: nodes <= FEW_NODES ? REPEATS : 1,
       endsAt,
     }),

@@ -171,5 +171,5 @@ function taskSurroundings(
     wakeBy(now, now)
   }
   const { attachments, allowTargets, node } = run
-  return { work, tasks, credentials, attachments, allowTargets, node, worker: index, log, wake }
+  return { work, tasks, credentials, attachments, allowTargets, run: run.runId, node, worker: index, log, wake }
 }

@@ -17,12 +17,12 @@ import type { CredentialSeen, CredentialUse, PlannedTarget, ProbeJob, ProbeResul
 const TELL_MS = 200
 
 async function answer(job: ProbeJob): Promise<ProbeResult> {
-  const { node, repeats, attachments } = job
+  const { node, repeats, attachments, allowTargets = [] } = job
   const endsAt = job.endsAt - TELL_MS
   const deadline = new Deadline(endsAt)
   const keeper = new Keeper(() => {}, Math.ceil(deadline.leftMs))
   const look = ({ type, target }: PlannedTarget): Promise<SeenTarget> =>
-    builtinProbings.get(type)!.look(target, { node, repeats, endsAt, credentials: keeper, attachments })
+    builtinProbings.get(type)!.look(target, { node, repeats, endsAt, credentials: keeper, attachments, allowTargets })
   const [credentials, targets] = await Promise.all([
     Promise.all(job.credentials.map((use) => lookFor(use, node, keeper, deadline))),
     Promise.all(job.targets.map(look)),

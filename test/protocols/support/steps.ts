@@ -9,7 +9,7 @@ import { processNow } from '../../../src/system/deadline.ts'
 import { builtinPreflights } from '../../../src/tasks/built-in/preflights.ts'
 import { builtinProbings } from '../../../src/tasks/built-in/probings.ts'
 import { builtinTasks } from '../../../src/tasks/built-in/tasks.ts'
-import type { FiringInstance } from '../../../src/tasks/firing.ts'
+import type { FiringContext, FiringInstance } from '../../../src/tasks/firing.ts'
 import type { Lane, Outcome, StepPort } from '../../../src/tasks/lane.ts'
 
 type Written = Readonly<Record<string, unknown>>
@@ -85,10 +85,15 @@ export class Steps {
   readonly #credentials = new Keeper(() => {})
 
   /** @param around keys of the suite; `variables` declares the names that templates have, and `fire` gives their values */
-  static async open(steps: readonly Written[], around: Written = {}, files: Files = {}): Promise<Steps> {
+  static async open(
+    steps: readonly Written[],
+    around: Written = {},
+    files: Files = {},
+    more: Partial<FiringContext> = {},
+  ): Promise<Steps> {
     const opened = new Steps()
     try {
-      await opened.#setUp(suiteOf(steps, around), files)
+      await opened.#setUp(suiteOf(steps, around), files, more)
     } catch (thrown) {
       await opened.close()
       throw thrown
@@ -96,7 +101,7 @@ export class Steps {
     return opened
   }
 
-  async #setUp(suite: Suite, files: Files): Promise<void> {
+  async #setUp(suite: Suite, files: Files, more: Partial<FiringContext>): Promise<void> {
     const flightOf = (ticket: number): Flight => this.#flights.get(ticket)!
     const port: StepPort = {
       ...{ wantsHeaders: true, wantsBody: true, hasCookies: false, cookiesOf: () => undefined },
@@ -121,7 +126,7 @@ export class Steps {
       flight.done({ ...outcome, body: undefined, headers: [], ...flight.answer, measured: flight.measured })
     }
     for (const { task } of suite.scenarios[0]!.steps) {
-      const instance = builtinTasks.get(task.type)!.create(task.parameters, context)
+      const instance = builtinTasks.get(task.type)!.create(task.parameters, { ...context, ...more })
       this.#instances.push(instance)
       await instance.setup?.()
       this.#lanes.push(instance.openLane!({ settled }, port))

@@ -4,6 +4,7 @@ import { VajraError } from '../../../base/errors.ts'
 import { Deadline } from '../../../system/deadline.ts'
 import type { ProbeOptions, TaskProbing } from '../../preflight.ts'
 import type { TaskParameters } from '../../sdk.ts'
+import { isAllowed } from '../../target-rules.ts'
 import { addressOf } from '../firing/connecting/route.ts'
 import { connectionFailure } from '../firing/protocol/failures.ts'
 import { FilledParameters } from '../firing/protocol/filled-parameters.ts'
@@ -40,7 +41,7 @@ export function probingOf<Parameters extends Endpoint>(
 async function ask<Parameters extends Endpoint>(
   protocol: Protocol<Parameters>,
   written: Parameters,
-  { node, endsAt, credentials, attachments }: ProbeOptions,
+  { node, endsAt, credentials, attachments, allowTargets = [] }: ProbeOptions,
 ): Promise<EndpointSeen['answer']> {
   const deadline = new Deadline(endsAt)
   const over = new AbortController()
@@ -50,6 +51,7 @@ async function ask<Parameters extends Endpoint>(
   const context = {
     ...{ node, worker: 0, secrets: {}, log() {}, signal: over.signal, credentials, values },
     ...(attachments && { attachments }),
+    allows: (origin: string) => isAllowed(origin, allowTargets),
     ...surroundings.offers(),
   }
   const begin = performance.now()

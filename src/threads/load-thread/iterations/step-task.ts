@@ -20,6 +20,8 @@ export interface StepTaskOptions {
   readonly attachments?: FiringContext['attachments'] | undefined
   /** Rules of `--allow-target`, if any. */
   readonly allowTargets?: readonly string[] | undefined
+  /** Id of the run. */
+  readonly run?: string
   readonly node: string
   readonly worker: number
   /** Told how executions go. */
@@ -84,11 +86,13 @@ export class StepTask {
   }
 
   #context(secrets: Readonly<Record<string, string>>): FiringContext {
-    const { node, worker, credentials, attachments, work, scope, measured, calls, log, allowTargets } = this.#options
+    const { node, worker, credentials, attachments, work, scope, measured, calls, log, allowTargets, run } =
+      this.#options
     return {
       node,
       worker,
       secrets,
+      ...(run === undefined ? {} : { run }),
       ...(credentials === undefined ? {} : { credentials }),
       ...(attachments === undefined ? {} : { attachments }),
       ...(work === undefined ? {} : { values: work.fixed }),
