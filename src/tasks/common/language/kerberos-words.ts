@@ -71,14 +71,24 @@ export const KERBEROS_WORDS = {
     'more tokens are asked for than a thread of this node can make',
     'use more threads or nodes, or keep connections open for longer',
   ),
+  KRB_LATE: words(
+    'no token was made in time',
+    'check that the KDC answers; else the node is too busy: use more threads or nodes',
+  ),
   KRB_CLOSED: words('the log-in is over', 'use it only until the instance has cleaned up'),
   KRB_FAILED: words('the library has failed', 'start the node with KRB5_TRACE=/dev/stderr to see each of its steps'),
 } as const
 
 export type KerberosCode = keyof typeof KERBEROS_WORDS
 
-/** @param code undefined where it is none of Kerberos */
+const REFUSED: FailureWords = {
+  what: 'answers 401 to a token of Kerberos',
+  hint: 'look at its log: its keytab may lack the current key of the service, its clock be wrong, or the principal not be let in',
+}
+
+/** Undefined for a code that is none of Kerberos. */
 export function explainKerberos(code: string): FailureWords | undefined {
+  if (code === 'KRB_REFUSED') return REFUSED
   if (!Object.hasOwn(KERBEROS_WORDS, code)) return undefined
   const { reason, hint } = KERBEROS_WORDS[code as KerberosCode]
   return { what: `cannot be logged in to by Kerberos: ${reason}`, hint }

@@ -11,6 +11,7 @@ import type { Lane, LaneSink, StepPort } from '../../lane.ts'
 import type { Iteration, TaskResult } from '../../sdk.ts'
 import type { Following } from '../language/http-parameters.ts'
 import { loadDriver } from './load-driver.ts'
+import type { Negotiation } from './negotiating/negotiation.ts'
 import type { HttpDriver } from './request/driver.ts'
 import {
   forget,
@@ -39,6 +40,8 @@ export class HttpTask implements FiringInstance {
   readonly #log: FiringContext['log']
   readonly #credentials: CredentialSource
   readonly #scope: object | undefined
+  /** Only with Kerberos. */
+  #negotiation: Negotiation | undefined
   #request: PreparedRequest | undefined
   #open: ((sink: LaneSink, step?: StepPort) => Lane) | undefined
 
@@ -53,8 +56,9 @@ export class HttpTask implements FiringInstance {
   }
 
   async setup(): Promise<void> {
+    await this.#logIn()
     const request = await this.#prepare()
-    const driver = await loadDriver(this.#parameters.driver ?? 'wire')
+    const driver = this.#negotiating(await loadDriver(this.#parameters.driver ?? 'wire'))
     await driver.prepare(request)
     const warn = (message: string): void => this.#log('warn', `http ${request.origin}: ${message}`)
     const scope = this.#scope
@@ -65,6 +69,18 @@ export class HttpTask implements FiringInstance {
       if (step?.wantsBody === true && step.onlooker?.alone !== true) askPlain(request)
       return openFollowing?.(request, sink, step) ?? driver.open(request, sink, { warn, step, sharing })
     }
+  }
+
+  async #logIn(): Promise<void> {
+    const { auth } = this.#parameters
+    if (auth?.sent?.scheme !== 'kerberos') return
+    const { Negotiation } = await import('./negotiating/negotiation.ts')
+    this.#negotiation = new Negotiation(this.#credentials, this.#scope)
+    await this.#negotiation.setup(auth, this.#parameters)
+  }
+
+  #negotiating(driver: HttpDriver): HttpDriver {
+    return this.#negotiation?.around(driver) ?? driver
   }
 
   async #follow(following: Following, driver: HttpDriver) {
@@ -100,7 +116,8 @@ export class HttpTask implements FiringInstance {
         this.#log('warn', messageOf(error))
       }
     }
-    const credentials = await resolveCredentials(this.#parameters, this.#credentials, renew, this.#files ?? NO_FILES)
+    const resolved = await resolveCredentials(this.#parameters, this.#credentials, renew, this.#files ?? NO_FILES)
+    const credentials = this.#negotiation?.marked(resolved) ?? resolved
     this.#request = prepareRequest(this.#connected(), this.#fixed, credentials, this.#files)
     // While others of its credentials were waited for.
     if (renewed !== undefined) renew(renewed)
@@ -124,7 +141,8 @@ export class HttpTask implements FiringInstance {
   async openCallLane(sink: LaneSink, port: CallPort): Promise<CallLane> {
     const own = this.#request
     if (own === undefined) throw new Error('the http task has not been set up')
-    const [{ HttpCallLane }, driver] = await Promise.all([import('./calling/http-call-lane.ts'), loadDriver('wire')])
+    const [{ HttpCallLane }, loaded] = await Promise.all([import('./calling/http-call-lane.ts'), loadDriver('wire')])
+    const driver = this.#negotiating(loaded)
     const warn = (origin: string, message: string): void => this.#log('warn', `http ${origin}: ${message}`)
     return new HttpCallLane({ own, parameters: this.#parameters, driver, scope: this.#scope ?? {}, warn }, sink, port)
   }
@@ -147,9 +165,10 @@ export class HttpTask implements FiringInstance {
   }
 
   /** Nothing is sent any more: what is left of the request may hold a credential. */
-  cleanup(): void {
+  cleanup(): Promise<void> | undefined {
     this.#open = undefined
     if (this.#request !== undefined) forget(this.#request)
     this.#request = undefined
+    return this.#negotiation?.close()
   }
 }

@@ -18,6 +18,7 @@ export const firing = {
     // Whether headers can carry the values; what has templates is looked at when they are filled in. Files come with the run.
     const body = typeof parameters.body === 'string' ? parameters.body : undefined
     prepareRequest({ ...parameters, url: 'http://target.invalid/', body }, valuesOfNode(node), credentials)
+    await (await import('./negotiating/try-negotiation.ts')).tryNegotiation(parameters, source)
   },
   rehearse: rehearseDrivers,
 } satisfies TaskFiring

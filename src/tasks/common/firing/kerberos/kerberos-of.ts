@@ -50,16 +50,16 @@ export async function inSetup<T>(auth: Auth, promise: Promise<T>): Promise<T> {
  *
  * @throws VajraError `TASK_SETUP_FAILED`
  */
-export async function tryKerberos(
-  auth: Auth,
+export async function tryKerberos<T>(
+  auth: Auth | undefined,
   credentials: CredentialSource,
-  use?: (kerberos: Kerberos) => Promise<unknown>,
-): Promise<void> {
-  // Steps with one `auth` log in once: a KDC counts wrong passwords.
+  use?: (kerberos: Kerberos) => Promise<T>,
+): Promise<T | undefined> {
   const surroundings = new Surroundings('kerberos', credentials)
+  // One that fails is not left, and so is not tried again for another step: a KDC counts wrong passwords.
+  const kerberos = await kerberosOf(auth, { ...surroundings.offers(), credentials })
   try {
-    const kerberos = await kerberosOf(auth, { ...surroundings.offers(), credentials })
-    if (kerberos !== undefined && use !== undefined) await inSetup(auth, use(kerberos))
+    return auth && kerberos && use && (await inSetup(auth, use(kerberos)))
   } finally {
     await surroundings.leave()
   }

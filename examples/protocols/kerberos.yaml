@@ -1,0 +1,17 @@
+# Kerberos: SPNEGO for HTTP, with a keytab and with a password. Each request has a token of its own.
+#   vajra run examples/protocols/kerberos.yaml -e INTRANET=http://intranet.shop.example -e KEYTAB=/run/secrets/robot.keytab
+name: kerberos
+target: "{{env.INTRANET}}"
+scenarios:
+  - name: robot
+    auth: { kerberos: { keytab: "{{env.KEYTAB}}" } }
+    load: { rate: 100/s, duration: 3s }
+    http: { url: /index.html }
+  - name: alice
+    auth: { kerberos: { principal: alice, password: "env:ALICE_PASSWORD" } }
+    load: { rate: 30/s, duration: 3s }
+    steps:
+      - http: { url: /index.html }
+        expect: { body: hello }
+thresholds:
+  failed: ["rate==0"]
