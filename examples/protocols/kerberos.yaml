@@ -1,10 +1,11 @@
 # Kerberos: SPNEGO for HTTP, with a keytab and with a password. Each request has a token of its own.
-#   vajra run examples/protocols/kerberos.yaml -e INTRANET=http://intranet.shop.example -e KEYTAB=/run/secrets/robot.keytab
+#   export ROBOT_KEYTAB=/run/secrets/robot.keytab ALICE_PASSWORD=…
+#   vajra run examples/protocols/kerberos.yaml -e INTRANET=http://intranet.shop.example
 name: kerberos
 target: "{{env.INTRANET}}"
 scenarios:
   - name: robot
-    auth: { kerberos: { keytab: "{{env.KEYTAB}}" } }
+    auth: { kerberos: { keytab: "env:ROBOT_KEYTAB" } }
     load: { rate: 100/s, duration: 3s }
     http: { url: /index.html }
   - name: alice

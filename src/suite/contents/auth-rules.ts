@@ -73,12 +73,12 @@ interface Form extends Finding {
 }
 
 const KEYTAB: Form = {
-  pattern: /^(?:file:|FILE:)?\/\P{Cc}+$/u,
+  pattern: /^(?:(?:file:|FILE:)?\/\P{Cc}+|env:[A-Za-z_]\w*)$/u,
   message: 'a keytab is named by its whole path on the node that fires',
-  hint: 'put the file on each node, and write `keytab: /run/secrets/load-test.keytab`',
+  hint: 'put the file on each node, and write `keytab: /run/secrets/load-test.keytab`, or `env:NAME` for the path',
 }
 const CACHE: Form = {
-  pattern: /^(?:(?:file:)?\/\P{Cc}+|[A-Z]+:\P{Cc}*)$/u,
+  pattern: /^(?:(?:file:)?\/\P{Cc}+|[A-Z]+:\P{Cc}*|env:[A-Za-z_]\w*)$/u,
   message: 'a cache is named by its whole path on the node that fires, or as `klist` names it',
   hint: 'write `cache: /tmp/krb5cc_load` or `cache: "KEYRING:persistent:1000"`; leave it out for the usual one',
 }

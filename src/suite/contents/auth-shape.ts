@@ -107,11 +107,15 @@ const kerberos = z
       'Who logs in, with or without the realm; that of the keytab or cache unless given.',
       'load-test@SHOP.EXAMPLE',
     ).optional(),
-    keytab: plain('Keytab', 'Path of a keytab on the node that fires.', '/run/secrets/load-test.keytab'),
+    keytab: plain(
+      'Keytab',
+      'Path of a keytab on the node that fires, or `env:NAME` for the path.',
+      '/run/secrets/load-test.keytab',
+    ),
     password: credential('Password', 'Or the password of the principal.', 'env:SHOP_PASSWORD').optional(),
     cache: plain(
       'Credential cache',
-      'Or a cache on the node, which `kinit` has filled. With none of the three, the usual cache.',
+      'Or a cache on the node, which `kinit` has filled, or `env:NAME` for its name. With none of the three, the usual cache.',
       'FILE:/tmp/krb5cc_load',
     ),
     service: plain(

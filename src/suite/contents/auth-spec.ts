@@ -41,10 +41,10 @@ export interface KerberosAuth {
   readonly scheme: 'kerberos'
   /** As it is, or a reference. */
   readonly principal?: string | undefined
-  /** Path on the node. */
+  /** Path on the node, or a reference to a variable that has it. */
   readonly keytab?: string | undefined
   readonly password?: string | undefined
-  /** As the library names it; the usual one unless given. */
+  /** As the library names it, or such a reference; the usual one unless given. */
   readonly cache?: string | undefined
   /** `name`, `name@host` or `name/host@REALM`, in place of what the task would take. */
   readonly service?: string | undefined

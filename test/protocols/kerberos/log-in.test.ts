@@ -113,6 +113,20 @@ describe('logging in by Kerberos', () => {
       assert.equal(await failureOf(login, service), code, JSON.stringify(login))
   })
 
+  it('tries a wrong password once for all who have it', async () => {
+    const asked = kdc.log().length
+    const codes = await Promise.all([1, 2, 3].map(() => failureOf({ ...ALICE, password: 'sécret 3' })))
+    assert.deepEqual(new Set(codes), new Set(['KRB_PASSWORD']))
+    assert.equal(
+      kdc
+        .log()
+        .slice(asked - 1)
+        .filter((line) => line.includes('PREAUTH_FAILED')).length,
+      1,
+    )
+    assert.equal(await failureOf(ALICE), 'none')
+  })
+
   it('tells what is wrong with the configuration, and of a KDC that is not there', async () => {
     const failure = (change: (text: string) => string) => configured(change, () => failureOf(ALICE))
     assert.equal(await failure((text) => text.replace(/ *default_realm.*/, '')), 'KRB_NO_REALM')
@@ -121,15 +135,21 @@ describe('logging in by Kerberos', () => {
     assert.equal(await failureOf(ALICE).finally(() => kdc.resume()), 'KRB_NO_KDC')
   })
 
-  it('tells of a clock that is ahead or behind', async function () {
+  it('tells of a wrong clock, where the library cannot make up for it', async function () {
     needs(this, 'faketime')
-    const code = `const { logIn } = await import('${LOG_IN}')
-      await logIn(${JSON.stringify(ALICE)}).then((client) => client.negotiate('${SERVICE}')).catch((error) => console.log(error.code))`
-    const env = { ...process.env, FAKETIME_DONT_FAKE_MONOTONIC: '1' }
-    for (const offset of ['+20m', '-20m', '+3d']) {
+    const failure = async (offset: string, login: KerberosLogin): Promise<string> => {
+      const code = `const { logIn } = await import('${LOG_IN}')
+        const made = logIn(${JSON.stringify(login)}).then((client) => client.negotiate('${SERVICE}'))
+        console.log(await made.then(() => 'none', (error) => error.code))`
+      const env = { ...process.env, FAKETIME_DONT_FAKE_MONOTONIC: '1' }
       const { stdout } = await promisify(execFile)('faketime', ['-f', offset, process.execPath, '-e', code], { env })
-      assert.equal(stdout.trim(), 'KRB_CLOCK', offset)
+      return stdout.trim()
     }
+    assert.equal(await failure('+20m', ALICE), 'none')
+    assert.equal(await failure('+3d', ALICE), 'KRB_CLOCK')
+    assert.equal(await failure('-20m', { cache: kdc.cache('robot') }), 'KRB_CLOCK')
+    const strict = (text: string): string => text.replace('[libdefaults]', '[libdefaults]\n  kdc_timesync = 0')
+    assert.equal(await configured(strict, () => failure('+20m', ALICE)), 'KRB_CLOCK')
   })
 
   it('refuses what is no answer of the service, and calls out of their turn', async () => {

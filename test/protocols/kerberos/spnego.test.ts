@@ -91,7 +91,7 @@ describe('http with Kerberos, against Apache', () => {
     await fired({ url: '/near', redirects: 1 }, ALICE)
     const [{ headers } = assert.fail()] = await fired({ url: '/far', redirects: 1, hosts: [apache.otherUrl] }, ALICE)
     assert.equal(headers[headers.indexOf('x-given') + 1], '[]')
-    const lines = { '302 alice /near': 1, '200 alice /index.html': 1, '302 alice /far': 1, '200 - /open': 1 }
+    const lines = { '302 - /near': 1, '200 alice /index.html': 1, '302 - /far': 1, '200 - /open': 1 }
     assert.deepEqual(await logged(4), lines)
   })
 
@@ -121,7 +121,7 @@ describe('http with Kerberos, against Apache', () => {
     const { stdout, stderr } = await command(['run', '--json'], 'suite.json', suiteOf(ALICE, { script }))
     assert.ok(stdout.startsWith('{'), stderr)
     assert.deepEqual(Object.keys(JSON.parse(stdout).totals.errors), ['http_4xx'], stdout)
-    const lines = { '200 alice /index.html': 3, '302 alice /near': 1, '401 - /echo': 1, '200 - /open': 1 }
+    const lines = { '200 alice /index.html': 3, '302 - /near': 1, '401 - /echo': 1, '200 - /open': 1 }
     assert.deepEqual(await logged(6), lines)
   })
 
@@ -142,8 +142,13 @@ describe('http with Kerberos, against Apache', () => {
   it('tries a wrong password once before the run, and says what to do', async () => {
     const before = kdc.log().length
     const steps = ['/index.html', '/echo', '/near'].map((url) => ({ http: { url } }))
-    const environment = { ALICE_PASSWORD: 'a wrong secret', VAJRA_NO_PREFLIGHT: 'false' }
-    const { code, stdout, stderr } = await command(['run'], 'suite.json', suiteOf(ALICE, { steps }), environment)
+    const environment = { ALICE_PASSWORD: 'a wrong secret' }
+    const { code, stdout, stderr } = await command(
+      ['run', '--preflight'],
+      'suite.json',
+      suiteOf(ALICE, { steps }),
+      environment,
+    )
     assert.notEqual(code, 0)
     assert.match(
       (stdout + stderr).replace(/\s+/g, ' '),
@@ -159,7 +164,7 @@ describe('http with Kerberos, against Apache', () => {
   })
 
   it("plays the example on a mesh of three, and Apache's log agrees", async () => {
-    const report = await playExample('kerberos', { INTRANET: apache.url, KEYTAB: kdc.keytab('robot') })
+    const report = await playExample('kerberos', { INTRANET: apache.url }, { ROBOT_KEYTAB: kdc.keytab('robot') })
     const [robot, alice] = report.scenarios.map(({ totals }) => totals.succeeded)
     assert.ok(robot! > 0 && alice! > 0)
     assert.deepEqual(await logged(robot! + alice!), { '200 robot /index.html': robot, '200 alice /index.html': alice })

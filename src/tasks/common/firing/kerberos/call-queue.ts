@@ -2,7 +2,8 @@
 
 import { KerberosError } from './kerberos-error.ts'
 
-const AT_ONCE = 32
+/** For so many koffi can keep memory, which it would else map anew for each call. */
+export const AT_ONCE = 32
 const MOST_WAITING = 16_384
 
 export class CallQueue {

@@ -22,11 +22,19 @@ type Context = Pick<TaskSurroundings, 'kerberos'> & { readonly credentials: Cred
  */
 export async function kerberosOf(auth: Auth | undefined, context: Context): Promise<Kerberos | undefined> {
   if (auth?.sent?.scheme !== 'kerberos') return undefined
-  const { keytab, cache, service } = auth.sent
+  const { service } = auth.sent
   const resolve = (key: string, text: string | undefined) =>
     text === undefined ? undefined : at(`${auth.path}.kerberos.${key}`, resolveText(text, context.credentials))
   const principal = await resolve('principal', auth.sent.principal)
   const password = await resolve('password', auth.sent.password)
+  const keytab = (await resolve('keytab', auth.sent.keytab))?.replace(/^file:/i, '')
+  const cache = await resolve('cache', auth.sent.cache)
+  // It may be the keys themselves, which no message is to show.
+  if (keytab?.startsWith('/') === false) {
+    throw new VajraError('TASK_SETUP_FAILED', `${auth.path}.kerberos.keytab: what it refers to is no whole path`, {
+      hint: 'put the keytab into a file on the node, and its path into the variable',
+    })
+  }
   const client = await inSetup(auth, context.kerberos({ principal, keytab, password, cache }))
   return { client, serviceOf: (usual, host) => serviceName(service ?? usual, host) }
 }

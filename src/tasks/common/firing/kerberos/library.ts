@@ -4,7 +4,7 @@
  */
 
 import { messageOf } from '../../../../base/errors.ts'
-import { CallQueue } from './call-queue.ts'
+import { AT_ONCE, CallQueue } from './call-queue.ts'
 import { KerberosError } from './kerberos-error.ts'
 
 type Koffi = typeof import('koffi')['default']
@@ -135,7 +135,7 @@ export async function openLibrary(file = 'libgssapi_krb5.so.2', load = () => imp
   })
   if (koffi.sizeof('void *') !== 8) throw new KerberosError('KRB_NO_LIBRARY', 'a system of 64 bits is needed')
   try {
-    koffi.config({ async_stack_size: STACK_BYTES })
+    koffi.config({ async_stack_size: STACK_BYTES, resident_async_pools: AT_ONCE })
   } catch {
     // Somebody has used it on this thread before, and its settings are fixed.
   }

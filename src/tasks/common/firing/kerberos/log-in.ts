@@ -3,7 +3,7 @@
 import type { KerberosClient, KerberosLogin } from '../../../sdk.ts'
 import { Conversation } from './conversation.ts'
 import { Gss } from './gss.ts'
-import { inTurn } from './kdc-turn.ts'
+import { inTurnSoon } from './kdc-turn.ts'
 import { systemLibrary, words } from './library.ts'
 import { negotiationOf } from './spnego.ts'
 import { TicketKeeper } from './ticket-keeper.ts'
@@ -12,7 +12,10 @@ import { Tickets } from './tickets.ts'
 /** @throws KerberosError */
 export async function logIn(login: KerberosLogin): Promise<KerberosClient & { close(): Promise<void> }> {
   const gss = new Gss(await systemLibrary())
-  const first = await inTurn(() => Tickets.get(gss, login))
+  const first = await inTurnSoon(
+    () => Tickets.get(gss, login),
+    (late) => late.release(),
+  )
   const keeper = new TicketKeeper(gss, login, first)
   const open = new Set<Conversation>()
   return {

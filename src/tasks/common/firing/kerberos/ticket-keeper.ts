@@ -2,7 +2,7 @@
 
 import type { KerberosLogin } from '../../../sdk.ts'
 import type { Gss } from './gss.ts'
-import { inTurn } from './kdc-turn.ts'
+import { inTurn, inTurnSoon } from './kdc-turn.ts'
 import { KerberosError } from './kerberos-error.ts'
 import { Tickets } from './tickets.ts'
 
@@ -77,7 +77,7 @@ export class TicketKeeper {
     if (before === undefined && this.#asked.size + this.#tickets.services.length >= MOST_SERVICES) {
       throw new KerberosError('KRB_FAILED', `a log-in has tickets for ${MOST_SERVICES} services at most`)
     }
-    const answer = inTurn(() => this.#add(service)).then(
+    const answer = inTurnSoon(() => this.#add(service)).then(
       () => void this.#asked.delete(service),
       (thrown: unknown) => {
         asked.notBefore = performance.now() + pauseAfter(asked.failures++)

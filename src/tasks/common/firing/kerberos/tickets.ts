@@ -2,6 +2,7 @@
 
 import type { KerberosLogin } from '../../../sdk.ts'
 import type { Gss, Stepped } from './gss.ts'
+import { unlessRefused } from './kdc-turn.ts'
 import { KerberosError } from './kerberos-error.ts'
 import { words } from './library.ts'
 import { PrivateCache } from './private-cache.ts'
@@ -25,7 +26,7 @@ export class Tickets {
 
   /** Asks the KDC, unless the log-in is by a cache. They are held once. @throws KerberosError */
   static async get(gss: Gss, login: KerberosLogin): Promise<Tickets> {
-    const tickets = new Tickets(gss, await PrivateCache.open(gss.library, login))
+    const tickets = new Tickets(gss, await unlessRefused(login, () => PrivateCache.open(gss.library, login)))
     try {
       const askedAt = Date.now()
       const seconds = await gss.credential(tickets.#cache.handle, tickets.#credential)
