@@ -4,11 +4,13 @@ import { language as http } from '../http/language/index.ts'
 import type { TaskLanguage } from '../language.ts'
 import { language as redis } from '../redis/language/index.ts'
 import { language as script } from '../script/language/index.ts'
+import { language as sql } from '../sql/language/index.ts'
 
 const tasks = {
   http,
   redis,
   script,
+  sql,
 }
 
 export type BuiltinLanguage = (typeof tasks)[keyof typeof tasks]

@@ -3,10 +3,12 @@
 import { preflight as http } from '../http/preflight/index.ts'
 import type { TaskPreflight } from '../preflight.ts'
 import { preflight as redis } from '../redis/preflight/index.ts'
+import { preflight as sql } from '../sql/preflight/index.ts'
 
 const tasks = {
   http,
   redis,
+  sql,
 }
 
 export const builtinPreflights: ReadonlyMap<string, TaskPreflight> = new Map(Object.entries<TaskPreflight>(tasks))

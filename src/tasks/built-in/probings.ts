@@ -3,10 +3,12 @@
 import { probing as http } from '../http/probing/index.ts'
 import type { TaskProbing } from '../preflight.ts'
 import { probing as redis } from '../redis/probing/index.ts'
+import { probing as sql } from '../sql/probing/index.ts'
 
 const tasks = {
   http,
   redis,
+  sql,
 }
 
 export const builtinProbings: ReadonlyMap<string, TaskProbing> = new Map(Object.entries<TaskProbing>(tasks))

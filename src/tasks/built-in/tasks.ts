@@ -4,11 +4,13 @@ import type { TaskFiring } from '../firing.ts'
 import { firing as http } from '../http/firing/index.ts'
 import { firing as redis } from '../redis/firing/index.ts'
 import { firing as script } from '../script/firing/index.ts'
+import { firing as sql } from '../sql/firing/index.ts'
 
 const tasks = {
   http,
   redis,
   script,
+  sql,
 }
 
 export const builtinTasks: ReadonlyMap<string, TaskFiring> = new Map(Object.entries<TaskFiring>(tasks))
