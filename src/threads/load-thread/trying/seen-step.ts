@@ -1,5 +1,6 @@
 /** A step of which every request is told: it does with them what it does in a run, and looks on. */
 
+import { LIMITS } from '../../../base/limits.ts'
 import { faultOf } from '../../../metrics/windows/measured-recorder.ts'
 import { Answer, extractionReader, partReader, type RawAnswer, type ReadPart } from '../../../suite/answers/answer.ts'
 import {
@@ -9,7 +10,7 @@ import {
   type Step,
   UNTIL_KIND,
 } from '../../../suite/contents/journey-spec.ts'
-import { unitNamed } from '../../../suite/contents/measure-units.ts'
+import { type MeasureUnit, unitNamed } from '../../../suite/contents/measure-units.ts'
 import { formatMeasured } from '../../../suite/measures/format.ts'
 import { MeasureWork } from '../../../suite/measures/measure-work.ts'
 import { templateParts } from '../../../suite/templates/template.ts'
@@ -60,6 +61,8 @@ export class SeenStep implements StepPort, Onlooker {
   #isUntold = false
   /** Redirects that were followed. */
   #hops = 0
+  /** The last value of each metric that the task has named. */
+  readonly #named = new Map<string, TriedMeasure>()
 
   constructor(options: SeenStepOptions) {
     this.#options = options
@@ -133,6 +136,16 @@ export class SeenStep implements StepPort, Onlooker {
     return port === undefined ? kind : port.answered(ticket, url, answer, kind)
   }
 
+  measured(name: string, unit: MeasureUnit | null, value: number): void {
+    if (this.#named.size >= LIMITS.namesOfCode && !this.#named.has(name)) return
+    const isValue = Number.isFinite(value) && value >= 0
+    this.#named.set(name, {
+      name,
+      value: isValue ? formatMeasured(value, unit) : null,
+      fault: isValue ? null : 'no_number',
+    })
+  }
+
   /** The request has ended, and leads to another one of its step. */
   goesOn(ticket: number, outcome: Readonly<Outcome>): void {
     this.#tell(ticket, outcome, true)
@@ -159,18 +172,21 @@ export class SeenStep implements StepPort, Onlooker {
     const answer = raw && new Answer(raw, elapsedMs, url)
     // First: what is secret in it must be known before any of it is shown.
     const extracted = answer === null || isEarly ? [] : this.#extracted(answer, this.valuesOf(ticket))
+    const measured = [
+      ...this.#named.values(),
+      ...(answer === null || goesOn ? [] : measuredIn(answer, step.measure ?? [])),
+    ]
+    this.#named.clear()
     const bare = status === NO_STATUS ? null : { status, headers: [], body: null }
     audience.tried({
       ...this.#place,
       leftOut: null,
       request: request && texts.request(request),
-      answer: raw === null ? bare : texts.answer(raw, bytesReceived),
+      answer: raw === null ? bare : texts.answer(status === NO_STATUS ? { ...raw, status } : raw, bytesReceived),
       // Where there is an answer, what expectations of the duration have seen.
       durationMs: left ? Math.round((raw === null ? endedMs : elapsedMs) * 1000) / 1000 : null,
       extracted,
-      ...(answer === null || goesOn || step.measure === undefined
-        ? {}
-        : { measured: measuredIn(answer, step.measure) }),
+      ...(measured.length > 0 && { measured }),
       checks: answer === null || isEarly ? [] : this.#checks(answer, this.valuesOf(ticket)),
       ...(again ? { again: kind } : {}),
       failure: kind === null || again ? null : { kind, cause: cause && texts.value(cause) },

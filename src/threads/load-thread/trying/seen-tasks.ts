@@ -1,6 +1,6 @@
 /** The tasks of this thread, each of which has its steps told how their requests end. */
 
-import type { TaskFiring } from '../../../tasks/firing.ts'
+import type { FiringContext, TaskFiring } from '../../../tasks/firing.ts'
 import type { LaneSink, StepPort } from '../../../tasks/lane.ts'
 import type { TaskInstance } from '../../../tasks/sdk.ts'
 import { AsyncLane } from '../iterations/task-lanes.ts'
@@ -22,12 +22,18 @@ function seen(firing: TaskFiring): TaskFiring {
     executor: 'async',
     takesSteps: firing.takesSteps === true,
     create: (parameters, context) => {
-      const instance = firing.create(parameters, context)
+      let port: StepPort | undefined
+      const measured: FiringContext['measured'] = (ticket, ...metric) => {
+        if (port instanceof SeenStep) port.measured(...metric)
+        context.measured?.(ticket, ...metric)
+      }
+      const instance = firing.create(parameters, { ...context, measured })
       return {
         setup: async () => instance.setup?.(),
         cleanup: async () => instance.cleanup?.(),
         ...(instance.openCallLane && { openCallLane: instance.openCallLane.bind(instance) }),
         openLane: (sink, step) => {
+          port = step
           const told = toldTo(step, sink)
           return instance.openLane?.(told, step) ?? new AsyncLane(instance as TaskInstance, told)
         },

@@ -49,7 +49,8 @@ export class SingleRun {
     const { part, suite: given, node, data, attachments, tasks, credentials, audience, clock, log } = options
     const suite = { ...given, scenarios: given.scenarios.map(asTried) }
     const { length } = suite.scenarios
-    const run = { runId: part, suite, slotCount: 1, seed: randomInt(2 ** 32), node, bootId: node, data, attachments }
+    const seed = randomInt(2 ** 32)
+    const run = { runId: `${part}-${seed}`, suite, slotCount: 1, seed, node, bootId: node, data, attachments }
     const lease = new LeaseWriter(clock())
     lease.renew(clock() + LEASE_MS, clock())
     this.#clock = clock
