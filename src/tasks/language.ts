@@ -79,6 +79,8 @@ export interface TaskLanguage<Written = unknown, Parameters extends object = obj
   readonly hasCodes?: boolean
   /** Whether a task of users' own with its name takes its place: there were such before it came with the program. */
   readonly givesWay?: boolean
+  /** Whether its executions measure metrics that it names itself. */
+  readonly measures?: boolean
   /** Whether it sends the credentials that an `auth` around it gives. */
   readonly takesAuth?: boolean
   /** What may send its requests, where there is a choice that reports are to name. */

@@ -140,7 +140,7 @@ function unknownNames(selector: MetricSelector, suite: Suite, path: string): Pro
 }
 
 function isOfCode({ key }: Filter, { scenarios }: Suite): boolean {
-  if (key === 'check') return scenarios.some(givesNames)
+  if (key === 'check') return scenarios.some(({ needs }) => needs !== undefined)
   return key === 'step' && scenarios.some(({ steps }) => steps.some(({ calls }) => calls === true))
 }
 

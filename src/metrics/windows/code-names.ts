@@ -33,9 +33,9 @@ export function metricKey(name: string, unit: MeasureUnit | null): string {
   return `${name}\n${unit ?? ''}`
 }
 
-/** Whether a scenario runs code of users, which may give names. */
+/** Whether a scenario runs code of users, which may give names, or a task that names its metrics. */
 export function givesNames({ needs, steps }: Scenario): boolean {
-  return needs !== undefined || steps.some(({ calls }) => calls === true)
+  return needs !== undefined || steps.some(({ calls, namesMetrics }) => calls === true || namesMetrics === true)
 }
 
 /** How many names of one kind a scenario has room for. */

@@ -18,6 +18,7 @@ export const language = {
   description: 'Sends commands to Redis or Valkey, or listens to channels.',
   category: 'database',
   schema: redisSchema,
+  measures: false,
   answers: ['json', 'regex', 'body', 'header'],
   templates: {
     keys: TEMPLATED,
