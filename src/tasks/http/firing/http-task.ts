@@ -141,7 +141,10 @@ export class HttpTask implements FiringInstance {
   async openCallLane(sink: LaneSink, port: CallPort): Promise<CallLane> {
     const own = this.#request
     if (own === undefined) throw new Error('the http task has not been set up')
-    const [{ HttpCallLane }, loaded] = await Promise.all([import('./calling/http-call-lane.ts'), loadDriver('wire')])
+    const [{ HttpCallLane }, loaded] = await Promise.all([
+      import('./calling/http-call-lane.ts'),
+      loadDriver(this.#parameters.driver ?? 'wire'),
+    ])
     const driver = this.#negotiating(loaded)
     const warn = (origin: string, message: string): void => this.#log('warn', `http ${origin}: ${message}`)
     return new HttpCallLane({ own, parameters: this.#parameters, driver, scope: this.#scope ?? {}, warn }, sink, port)
