@@ -1,12 +1,11 @@
 /** The calls of code that is tried out: each is told as a step, with what the code then checks and measures. */
 
-import { faultOf } from '../../../metrics/windows/measured-recorder.ts'
-import { type MeasureUnit, unitNamed } from '../../../suite/contents/measure-units.ts'
-import { formatMeasured } from '../../../suite/measures/format.ts'
+import type { MeasureUnit } from '../../../suite/contents/measure-units.ts'
 import type { Outcome, SentRequest } from '../../../tasks/lane.ts'
 import type { TriedPlace, TriedStep } from '../../../tasks/tried.ts'
 import type { CallWatch, WatchedCall } from '../calls/surroundings.ts'
 import type { Audience } from './seen-step.ts'
+import { namedMeasure } from './seen-step.ts'
 
 const NOTHING = {
   leftOut: null,
@@ -58,9 +57,7 @@ export class SeenCalls implements CallWatch {
 
   measured(name: string, unit: MeasureUnit | null, amount: number): void {
     const step = this.#open()
-    const fault = faultOf(amount * unitNamed(unit).steps)
-    const value = fault === null ? formatMeasured(amount, unit) : null
-    this.#step = { ...step, measured: [...(step.measured ?? []), { name, value, fault }] }
+    this.#step = { ...step, measured: [...(step.measured ?? []), namedMeasure(name, unit, amount)] }
   }
 
   ended(outcome: Readonly<Outcome>): void {

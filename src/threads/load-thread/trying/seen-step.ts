@@ -138,12 +138,7 @@ export class SeenStep implements StepPort, Onlooker {
 
   measured(name: string, unit: MeasureUnit | null, value: number): void {
     if (this.#named.size >= LIMITS.namesOfCode && !this.#named.has(name)) return
-    const isValue = Number.isFinite(value) && value >= 0
-    this.#named.set(name, {
-      name,
-      value: isValue ? formatMeasured(value, unit) : null,
-      fault: isValue ? null : 'no_number',
-    })
+    this.#named.set(name, namedMeasure(name, unit, value))
   }
 
   /** The request has ended, and leads to another one of its step. */
@@ -220,6 +215,12 @@ export class SeenStep implements StepPort, Onlooker {
       }
     })
   }
+}
+
+/** @param amount in its unit */
+export function namedMeasure(name: string, unit: MeasureUnit | null, amount: number): TriedMeasure {
+  const fault = faultOf(amount * unitNamed(unit).steps)
+  return { name, value: fault === null ? formatMeasured(amount, unit) : null, fault }
 }
 
 function measuredIn(answer: Answer, measures: readonly Measure[]): TriedMeasure[] {
