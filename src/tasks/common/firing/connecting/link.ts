@@ -2,8 +2,13 @@
 
 /** A connection that is being opened or is open. */
 export interface Link {
-  /** Takes octets, or a text with a character for each. */
-  write(message: Uint8Array | string): void
+  /**
+   * Takes octets, or a text with a character for each. They are sent as they are now: the array may be written to again
+   * when this returns.
+   *
+   * @param isConstant the array never changes, so that it need not be copied
+   */
+  write(message: Uint8Array | string, isConstant?: boolean): void
   /** When the name was looked up, in milliseconds of `performance.now()`; undefined for an address. */
   readonly lookedUpAt?: number | undefined
   /** What TLS has agreed on (ALPN), once it is ready; undefined for nothing. */

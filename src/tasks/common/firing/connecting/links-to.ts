@@ -10,6 +10,7 @@ import { addressPatience } from '../../../../system/address-patience.ts'
 import { type Link, type LinkEvents, NOBODY, type OpenLink } from './link.ts'
 import { names } from './names.ts'
 import { addressOf, firstStop, isSecure, type Route, tlsOptions } from './route.ts'
+import { HandleWriter, readByHandle } from './socket-handle.ts'
 import { openTunnel } from './tunnel.ts'
 
 /**
@@ -41,6 +42,8 @@ class SocketLink implements Link {
   lookedUpAt: number | undefined
   /** Octets that were written last. */
   #lastLength = 0
+  /** Null where the socket's stream is written to. */
+  #writer: HandleWriter | null = null
 
   constructor(open: OpenSocket, events: LinkEvents) {
     this.events = events
@@ -53,21 +56,29 @@ class SocketLink implements Link {
 
   protected begin(open: OpenSocket): Socket {
     received ??= Buffer.allocUnsafeSlow(READ_BYTES)
-    const buffer = received
-    const callback = (count: number): boolean => {
-      this.events.data(this, buffer, count)
-      return true
-    }
-    return open({ buffer, callback }).setNoDelay(true).setKeepAlive(true, PROBE_AFTER_MS)
+    return open({ buffer: received, callback: this.#onRead }).setNoDelay(true).setKeepAlive(true, PROBE_AFTER_MS)
   }
 
-  /** Tells of what happens on the socket that requests are written to. */
-  protected follow(socket: Socket, readyEvent: 'connect' | 'secureConnect'): void {
+  readonly #onRead = (count: number): boolean => {
+    this.events.data(this, received!, count)
+    return true
+  }
+
+  /**
+   * Tells of what happens on the socket that requests are written to.
+   *
+   * @param isStream it is read by stream, not into the array of the thread
+   */
+  protected follow(socket: Socket, readyEvent: 'connect' | 'secureConnect', isStream = false): void {
     this.followed = socket
     const ended = (): void => {
       if (socket === this.followed) this.events.ended(this)
     }
-    socket.on(readyEvent, () => this.events.ready(this))
+    socket.on(readyEvent, () => {
+      this.#writer = HandleWriter.of(socket)
+      if (!isStream) readByHandle(socket, this.#onRead)
+      this.events.ready(this)
+    })
     socket.on('error', (error) => this.failed(error))
     socket.on('end', ended)
     socket.on('close', ended)
@@ -77,10 +88,12 @@ class SocketLink implements Link {
     this.events.failed(this, error)
   }
 
-  write(message: Uint8Array | string): void {
+  write(message: Uint8Array | string, isConstant = false): void {
     this.#lastLength = message.length
-    if (typeof message === 'string') this.socket.write(message, 'latin1')
-    else this.socket.write(message)
+    // What the kernel does not take at once is read from the array later.
+    const own = isConstant || typeof message === 'string' ? message : Buffer.from(message)
+    if (this.#writer !== null) this.#writer.write(own)
+    else this.socket.write(own, 'latin1')
   }
 
   get protocol(): string | undefined {
@@ -88,7 +101,7 @@ class SocketLink implements Link {
   }
 
   get flushed(): boolean {
-    return this.#lastLength <= SENT_AT_ONCE || this.socket.writableLength === 0
+    return this.#lastLength <= SENT_AT_ONCE || (this.#writer?.isIdle ?? this.socket.writableLength === 0)
   }
 
   get backlog(): number {
@@ -193,7 +206,7 @@ class TunnelledLink extends SocketLink {
         this.events.connected(this)
         this.socket = speakTls(proxy)
         this.socket.on('data', (octets: Buffer) => this.events.data(this, octets, octets.length))
-        this.follow(this.socket, 'secureConnect')
+        this.follow(this.socket, 'secureConnect', true)
       }),
     )
   }
