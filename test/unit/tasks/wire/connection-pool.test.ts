@@ -116,14 +116,27 @@ describe('the connections of the wire driver', () => {
       return [held, held.links[0]!]
     }
 
-    it('are filled one after the other', () => {
+    /** How many requests each write has had. */
+    const writesOn = ({ written }: HeldLink): number[] => written.map((text) => `${text}`.split('GET / ').length - 1)
+    const afterTurn = (): Promise<void> => new Promise(process.nextTick)
+
+    it('are filled one after the other, in one write as soon as one is full or the turn is over', async () => {
       const [held] = filled(4, 9)
-      assert.deepEqual(
-        held.links.map(({ written }) => written.length),
-        [4, 4, 1],
-      )
       held.submit(9)
-      assert.equal(held.links.length, 3)
+      assert.deepEqual(held.links.map(writesOn), [[4], [4], []])
+      await afterTurn()
+      assert.deepEqual(held.links.map(writesOn), [[4], [4], [2]])
+      held.submit(10)
+      await afterTurn()
+      assert.deepEqual(held.links.map(writesOn), [[4], [4], [2, 1]])
+    })
+
+    it('write what counts as sent before they end, and once', async () => {
+      const [held, link] = filled(4, 2)
+      held.sentOn.get(0)!.cut('timeout')
+      assert.deepEqual(writesOn(link), [2])
+      await afterTurn()
+      assert.deepEqual(writesOn(link), [2])
     })
 
     it('answer in order, several at a time or in pieces', () => {

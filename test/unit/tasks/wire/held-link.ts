@@ -7,14 +7,14 @@ export const EMPTY = Buffer.from('HTTP/1.1 200 OK\r\ncontent-length: 0\r\n\r\n')
 export class HeldLink implements Link {
   flushed = true
   destroyed = false
-  readonly written: Uint8Array[] = []
+  readonly written: (Uint8Array | string)[] = []
   events: LinkEvents
 
   constructor(events: LinkEvents) {
     this.events = events
   }
 
-  write(message: Uint8Array): void {
+  write(message: Uint8Array | string): void {
     this.written.push(message)
   }
 

@@ -33,6 +33,26 @@ describe('a connection of the wire driver', () => {
     assert.deepEqual([kinds, links.length, links[0]!.destroyed], [[null], 2, true])
   })
 
+  it('gathers no more pipelined requests than a connection takes at once', () => {
+    for (const [octets, writes] of [
+      [100, 1],
+      [7000, 2],
+      [20_000, 4],
+    ] as const) {
+      const lane = open('é'.repeat(octets / 2), { method: 'PUT', pipelining: 4 })
+      for (const ticket of [0, 1, 2, 3]) lane.fire(ticket)
+      links[0]!.ready()
+      const written = links[0]!.written.map((one) => (typeof one === 'string' ? Buffer.from(one, 'latin1') : one))
+      assert.equal(written.length, writes)
+      assert.equal(
+        Buffer.concat(written)
+          .toString()
+          .split('é'.repeat(octets / 2)).length - 1,
+        4,
+      )
+    }
+  })
+
   it('pays no heed to what a connection says that it has given up', () => {
     const lane = open()
     lane.fire(0)

@@ -3,14 +3,8 @@
  * which they were sent (RFC 9112, section 9.3.2). Reused for request after request, and opened again when it has ended:
  * the hot path of a load thread, so nothing is allocated here.
  *
- * A request is sent once and never again. When the server closes an idle connection just as a request goes out, no byte
- * of an answer comes, and nobody can tell whether the request was worked on; it counts as failed (`closed` or
- * `connection_reset`), as with wrk, and as with clients that would send it again only where the user says it does no
- * harm. So every planned request reaches the target at most once, and what it counts is what was counted here. To keep
- * this seldom, a connection that was idle for nearly as long as the server keeps it is not used again.
- *
- * What ends a connection fails all requests on it, and all as the same kind: those behind the first were sent, and
- * whether they were worked on nobody knows either.
+ * A request is sent once and never again (docs/internals/http.md says why). What ends a connection fails all requests on
+ * it, and all as the same kind: whether they were worked on nobody knows.
  */
 
 import { performance } from 'node:perf_hooks'
@@ -23,6 +17,7 @@ import type { PreparedRequest } from '../request/prepared-request.ts'
 import { spokenInstead } from '../responses/spoken-instead.ts'
 import type { ConnectionOwner, LaneParts } from './connection-owner.ts'
 import { Exchanges } from './exchanges.ts'
+import { GatheredWrites } from './gathered-writes.ts'
 import { KEEP_ALIVE_MS } from './keep-alive.ts'
 
 const CLOSED = 0
@@ -37,6 +32,8 @@ export class WireConnection implements LinkEvents {
   readonly #open: OpenLink
   readonly #request: PreparedRequest
   readonly #exchanges: Exchanges
+  /** Null without pipelining. */
+  readonly #gathered: GatheredWrites | null
   readonly #judged: boolean
   readonly #outcome: Outcome
   #link: Link | null = null
@@ -66,6 +63,7 @@ export class WireConnection implements LinkEvents {
     this.#open = open
     this.#request = request
     this.#exchanges = new Exchanges(depth, request.options.method === 'HEAD', shared.heads, shared.kept)
+    this.#gathered = depth > 1 ? new GatheredWrites() : null
     this.#judged = shared.kept !== null
     this.#outcome = shared.outcome
   }
@@ -121,14 +119,11 @@ export class WireConnection implements LinkEvents {
     return this.#exchanges.isReceiving(ticket)
   }
 
-  /**
-   * Sends a request; only where there is room.
-   *
-   * @param message its own; undefined for the one that is the same for all
-   */
+  /** Sends a request; only where there is room. @param message its own; undefined for the one that is the same for all */
   send(ticket: number, message: string | undefined): void {
     this.#exchanges.add(ticket)
-    this.#link!.write(message ?? this.#request.message)
+    if (this.#gathered === null) this.#link!.write(message ?? this.#request.message, true)
+    else this.#gathered.add(this.#link!, message ?? this.#request.message, this.#exchanges.full)
   }
 
   /** The kind of failure when opening it takes longer than is allowed, else null. */
@@ -182,6 +177,8 @@ export class WireConnection implements LinkEvents {
   /** First of all: a ticket that settles may be fired again at once. @param isAnnounced the server is about to end it */
   #drop(isAnnounced = false): void {
     const link = this.#link
+    // They count as sent.
+    this.#gathered?.flush()
     this.#link = null
     this.#phase = ENDING
     if (isAnnounced && link?.leave !== undefined) link.leave()
