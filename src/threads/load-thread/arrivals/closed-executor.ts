@@ -11,6 +11,7 @@ import type { HeldFrom } from '../../between/messages.ts'
 import type { WindowRecorder } from '../iterations/window-recorder.ts'
 import type { Executions } from './executions.ts'
 import type { SlotChange } from './slot-holdings.ts'
+import { SlotSpans } from './slot-spans.ts'
 import { UserQueue } from './user-queue.ts'
 
 export interface ClosedExecutorOptions {
@@ -33,15 +34,9 @@ export interface ClosedExecutorOptions {
   readonly recorder: WindowRecorder
 }
 
-/** When the users of a slot may begin iterations, in run time. */
-interface SlotSpan {
-  readonly from: RunMs
-  readonly until: RunMs
-}
-
 export class ClosedExecutor {
   readonly #options: ClosedExecutorOptions
-  readonly #spans = new Map<number, SlotSpan>()
+  readonly #spans: SlotSpans
   /** Users that have not begun yet on this thread. */
   readonly #starting = new UserQueue()
   /** Users that think. All think equally long, so first in is first out, unless pacing has some wait longer. */
@@ -61,6 +56,7 @@ export class ClosedExecutor {
 
   constructor(options: ClosedExecutorOptions) {
     this.#options = options
+    this.#spans = new SlotSpans(options.slotCount)
     this.#plan = options.plan
     this.#users = options.users
     this.#endsAt = options.startMs + options.durationMs
@@ -105,10 +101,10 @@ export class ClosedExecutor {
     const { due } = queue
     const user = queue.shift()
     const at = now - this.#startAt
-    const span = this.#spans.get(slotOfUser(user, slotCount))
-    const isHeld = span === undefined || span.from <= at
-    const from = span === undefined ? at : this.#presentFrom(user, isHeld ? at : this.#resumesFrom(user, span.from))
-    if (span === undefined || at >= span.until || at >= this.#endsAt || from >= this.#endsAt) {
+    const slot = slotOfUser(user, slotCount)
+    const heldFrom = this.#spans.from(slot)
+    const from = this.#presentFrom(user, heldFrom <= at ? at : this.#resumesFrom(user, heldFrom))
+    if (at >= this.#spans.until(slot) || at >= this.#endsAt || from >= this.#endsAt) {
       this.#active[user] = 0
     } else if (at < from) {
       this.#starting.place(user, from)
@@ -135,17 +131,14 @@ export class ClosedExecutor {
 
   /** @param releaseAt run time from which users of released slots begin nothing more */
   assign(change: SlotChange, releaseAt: RunMs): void {
-    for (const { slot } of change.released) {
-      const span = this.#spans.get(slot)
-      if (span !== undefined) this.#spans.set(slot, { from: span.from, until: releaseAt })
-    }
-    for (const { slot, from } of change.kept) this.#spans.set(slot, { from, until: Number.POSITIVE_INFINITY })
+    for (const { slot } of change.released) this.#spans.release(slot, releaseAt)
+    for (const { slot, from } of change.kept) this.#spans.hold(slot, from)
     this.#join(change.joined)
   }
 
   #join(joined: SlotChange['joined']): void {
     if (joined.length > 0) this.#makeRoom()
-    for (const { slot, from } of joined) this.#spans.set(slot, { from, until: Number.POSITIVE_INFINITY })
+    for (const { slot, from } of joined) this.#spans.hold(slot, from)
     this.#begin(joined, (user, from) => this.#resumesFrom(user, from))
   }
 
@@ -201,17 +194,17 @@ export class ClosedExecutor {
     this.#plan = plan
     this.#users = Math.max(this.#users, users)
     this.#holdAt = holdAt + this.#options.startMs
-    if (this.#spans.size === 0) return
+    // No slot has been here yet.
+    if (this.#active.length === 0 && this.#spans.held.length === 0) return
     this.#makeRoom()
     const going = this.#starting.drain().filter(({ user }) => {
-      const isGoing = this.#spans.get(slotOfUser(user, this.#options.slotCount))?.until !== Number.POSITIVE_INFINITY
+      const isGoing = !this.#spans.isHeld(slotOfUser(user, this.#options.slotCount))
       if (!isGoing) this.#active[user] = 0
       return isGoing
     })
     if (going.length > 0) this.#starting.insert(going)
-    const held = [...this.#spans].filter(([, { until }]) => until === Number.POSITIVE_INFINITY)
     this.#begin(
-      held.map(([slot, { from }]) => ({ slot, from: Math.max(from, now) })),
+      this.#spans.held.map((slot) => ({ slot, from: Math.max(this.#spans.from(slot), now) })),
       (_user, from) => from,
     )
   }

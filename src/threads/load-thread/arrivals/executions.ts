@@ -1,6 +1,6 @@
 /**
  * The executions of one scenario that are in flight on one thread: requests, or where iterations take several steps,
- * iterations. Each has a ticket: an index into arrays that hold
+ * iterations. Each has a ticket: the number of a row that holds
  * what is needed when it ends, so that nothing is allocated per request. Tickets are taken last-in first-out.
  */
 
@@ -11,6 +11,17 @@ import type { IterationWork } from '../iterations/iteration-work.ts'
 import type { WindowRecorder } from '../iterations/window-recorder.ts'
 
 const FIRST_CAPACITY = 64
+
+/** A ticket's row. Side by side, for the kernel's work on each request leaves little of them in the CPU's nearest cache. */
+const ACTIVE = 0
+const WARMUP = 1
+const USER = 2
+/** Time latency counts from. */
+const PLANNED_AT = 3
+/** Time lateness counts from. */
+const DUE_AT = 4
+const SENT_AT = 5
+const ROW = 6
 
 export interface ExecutionsOptions {
   readonly clock: () => MonotonicMs
@@ -37,14 +48,7 @@ export class Executions implements LaneSink {
   #free: number[] = []
   #tickets = 0
   #count = 0
-  #active = new Uint8Array(FIRST_CAPACITY)
-  #warmup = new Uint8Array(FIRST_CAPACITY)
-  #user = new Int32Array(FIRST_CAPACITY)
-  /** Time latency counts from. */
-  #plannedAt = new Float64Array(FIRST_CAPACITY)
-  /** Time lateness counts from. */
-  #dueAt = new Float64Array(FIRST_CAPACITY)
-  #sentAt = new Float64Array(FIRST_CAPACITY)
+  #rows = new Float64Array(FIRST_CAPACITY * ROW)
 
   constructor(options: ExecutionsOptions) {
     this.#options = options
@@ -75,21 +79,21 @@ export class Executions implements LaneSink {
 
   /** Time an execution's latency counts from. */
   plannedAt(ticket: number): MonotonicMs {
-    return this.#plannedAt[ticket]!
+    return this.#rows[ticket * ROW + PLANNED_AT]!
   }
 
   /** Time its lateness counts from. */
   dueAt(ticket: number): MonotonicMs {
-    return this.#dueAt[ticket]!
+    return this.#rows[ticket * ROW + DUE_AT]!
   }
 
   sentAt(ticket: number): MonotonicMs {
-    return this.#sentAt[ticket]!
+    return this.#rows[ticket * ROW + SENT_AT]!
   }
 
   /** Whether it belongs to the warm-up. */
   isWarmup(ticket: number): boolean {
-    return this.#warmup[ticket] === 1
+    return this.#rows[ticket * ROW + WARMUP] === 1
   }
 
   /** In flight on this thread. */
@@ -117,13 +121,13 @@ export class Executions implements LaneSink {
     if (!inFlight.tryEnter(scenario, thread, limit)) return false
     const ticket = this.#free.pop() ?? this.#newTicket()
     this.#count++
-    this.#active[ticket] = 1
-    this.#warmup[ticket] = warmup ? 1 : 0
-    this.#user[ticket] = user
-    this.#plannedAt[ticket] = plannedAt
-    this.#dueAt[ticket] = dueAt
+    this.#rows[ticket * ROW + ACTIVE] = 1
+    this.#rows[ticket * ROW + WARMUP] = warmup ? 1 : 0
+    this.#rows[ticket * ROW + USER] = user
+    this.#rows[ticket * ROW + PLANNED_AT] = plannedAt
+    this.#rows[ticket * ROW + DUE_AT] = dueAt
     this.#recorder.sent(warmup)
-    if (this.#laneStarts) this.#sentAt[ticket] = now
+    if (this.#laneStarts) this.#rows[ticket * ROW + SENT_AT] = now
     else this.#begin(ticket, now)
     this.#options.work?.begin(ticket, index, user)
     this.#lane!.fire(ticket, index, user)
@@ -136,47 +140,42 @@ export class Executions implements LaneSink {
   }
 
   #begin(ticket: number, now: MonotonicMs): void {
-    this.#sentAt[ticket] = now
-    this.#recorder.started(this.#warmup[ticket] === 1, now - this.#startAt, now - this.#dueAt[ticket]!)
+    this.#rows[ticket * ROW + SENT_AT] = now
+    this.#recorder.started(
+      this.#rows[ticket * ROW + WARMUP] === 1,
+      now - this.#startAt,
+      now - this.#rows[ticket * ROW + DUE_AT]!,
+    )
   }
 
   settled(ticket: number, outcome: Readonly<Outcome>): void {
-    if (this.#active[ticket] !== 1) return
+    if (this.#rows[ticket * ROW + ACTIVE] !== 1) return
     const now = this.#clock()
-    this.#active[ticket] = 0
+    this.#rows[ticket * ROW + ACTIVE] = 0
     this.#count--
     const { inFlight, scenario, thread, onUserDone } = this.#options
     inFlight.leave(scenario, thread)
-    const latency = now - this.#plannedAt[ticket]!
-    const service = now - this.#sentAt[ticket]!
-    this.#recorder.settled(this.#warmup[ticket] === 1, latency, service, outcome)
+    const latency = now - this.#rows[ticket * ROW + PLANNED_AT]!
+    const service = now - this.#rows[ticket * ROW + SENT_AT]!
+    this.#recorder.settled(this.#rows[ticket * ROW + WARMUP] === 1, latency, service, outcome)
     this.#free.push(ticket)
-    const user = this.#user[ticket]!
+    const user = this.#rows[ticket * ROW + USER]! | 0
     if (user !== NO_USER) onUserDone(user, now)
   }
 
   /** Ends everything in flight as failed. */
   cutAll(kind: string): void {
     for (let ticket = 0; ticket < this.#tickets; ticket++) {
-      if (this.#active[ticket] === 1) this.#lane?.cut(ticket, kind)
+      if (this.#rows[ticket * ROW + ACTIVE] === 1) this.#lane?.cut(ticket, kind)
     }
   }
 
   #newTicket(): number {
-    if (this.#tickets === this.#active.length) this.#grow(this.#tickets * 2)
-    return this.#tickets++
-  }
-
-  #grow(capacity: number): void {
-    const enlarge = <T extends Uint8Array | Int32Array | Float64Array>(from: T, to: T): T => {
-      to.set(from)
-      return to
+    const rows = this.#rows
+    if (this.#tickets * ROW === rows.length) {
+      this.#rows = new Float64Array(rows.length * 2)
+      this.#rows.set(rows)
     }
-    this.#active = enlarge(this.#active, new Uint8Array(capacity))
-    this.#warmup = enlarge(this.#warmup, new Uint8Array(capacity))
-    this.#user = enlarge(this.#user, new Int32Array(capacity))
-    this.#plannedAt = enlarge(this.#plannedAt, new Float64Array(capacity))
-    this.#dueAt = enlarge(this.#dueAt, new Float64Array(capacity))
-    this.#sentAt = enlarge(this.#sentAt, new Float64Array(capacity))
+    return this.#tickets++
   }
 }

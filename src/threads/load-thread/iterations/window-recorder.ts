@@ -27,8 +27,9 @@ const MICROS = 1000
 export class WindowRecorder {
   readonly #identity: Pick<Window, 'scenario' | 'step' | 'name'>
   readonly #names: CodeNames | undefined
-  #counts: Mutable<Counts> = { ...ZERO_COUNTS }
-  #warmup: Mutable<Counts> = { ...ZERO_COUNTS }
+  /** The same for all windows: others in their place would have V8 compile anew all that counts. */
+  readonly #counts: Mutable<Counts> = { ...ZERO_COUNTS }
+  readonly #warmup: Mutable<Counts> = { ...ZERO_COUNTS }
   #errors = new Map<string, number>()
   #causes = new Map<string, number>()
   /** Created at first use: 100 scenarios that take turns should not hold 300 histograms from the start. */
@@ -203,8 +204,8 @@ export class WindowRecorder {
     const measured = this.#measured?.take()
     const window: Window = {
       ...this.#identity,
-      counts: this.#counts,
-      warmup: this.#warmup,
+      counts: { ...this.#counts },
+      warmup: { ...this.#warmup },
       errors: sendable(this.#errors, LIMITS.errorKindLength),
       ...(this.#failures === undefined || this.#failures.latency.count === 0
         ? {}
@@ -253,8 +254,8 @@ export class WindowRecorder {
   }
 
   #reset(): void {
-    this.#counts = { ...ZERO_COUNTS }
-    this.#warmup = { ...ZERO_COUNTS }
+    Object.assign(this.#counts, ZERO_COUNTS)
+    Object.assign(this.#warmup, ZERO_COUNTS)
     this.#errors = new Map()
     this.#causes.clear()
     this.#failures?.latency.reset()

@@ -54,6 +54,10 @@ describe('the memory of heads', () => {
     }
   })
 
+  it('reads a head again whose octets are no number to compare', () => {
+    assert.equal(taken(`${head('one', `x: ${'\xff'.repeat(16)}\r\n`)}ab`), 0)
+  })
+
   it('takes over nothing that has not come whole', () => {
     const bytes = Buffer.from(`${head('one')}ab`)
     const heads = new CountingMemory()

@@ -16,7 +16,11 @@ export const REMEMBERED_LIMIT = 2048
 const TRIES = 8
 const SELDOM = 64
 
-const WORD = Int32Array.BYTES_PER_ELEMENT
+/**
+ * Octets are compared eight at a time, as doubles. Those are equal only where their bits are, but for the two zeros, and
+ * no head has a NUL. One that is no number is equal to nothing: such a head is read each time.
+ */
+const WORD = Float64Array.BYTES_PER_ELEMENT
 const NOTHING = new Uint8Array(0)
 
 export class HeadMemory {
@@ -36,12 +40,14 @@ export class HeadMemory {
     const length = this.#length
     if (length === 0 || to - from < length) return 0
     if (octets !== this.#octets) this.#look(octets)
-    const [head, words, view] = [this.#head, this.#words, this.#view]
-    let at = 0
-    for (; at + WORD <= length; at += WORD) {
-      if (words.getInt32(at) !== view.getInt32(from + at)) return 0
+    const words = this.#words
+    const view = this.#view
+    // A status line is longer than a word. The last word overlaps the one before.
+    const last = length - WORD
+    for (let at = 0; at < last; at += WORD) {
+      if (words.getFloat64(at, true) !== view.getFloat64(from + at, true)) return 0
     }
-    for (; at < length; at++) if (head[at] !== octets[from + at]) return 0
+    if (words.getFloat64(last, true) !== view.getFloat64(from + last, true)) return 0
     this.#misses = 0
     return length
   }

@@ -134,25 +134,24 @@ export class WireLane implements Lane, PoolClient<WireConnection> {
 
   fire(ticket: number, _index = 0, user = NO_USER): void {
     const now = performance.now()
-    const requests = this.#requests
-    requests.begin(ticket, now, user)
+    const request = this.#requests.begin(ticket, now, user)
     this.#sweep.wake()
     const delay = user === NO_USER ? 0 : this.#backOff.delayOf(user)
     if (delay === 0) return this.#submit(ticket, now)
-    requests.state[ticket] = HELD
-    requests.partAt[ticket] = now + delay
+    request.state = HELD
+    request.partAt = now + delay
     this.#heldSweep.wake()
   }
 
   #submit(ticket: number, now: number): void {
     const kind = this.#own === null ? null : this.#own.begin(ticket)
     if (kind === null) {
-      this.#requests.state[ticket] = WAITING
+      this.#requests.of(ticket).state = WAITING
       this.#pool.submit(ticket, now)
       return
     }
     // Users whose values are not there would come back at once, again and again.
-    this.#backOff.failed(this.#requests.user[ticket]!)
+    this.#backOff.failed(this.#requests.of(ticket).user)
     this.#refuse(ticket, kind)
   }
 
@@ -161,11 +160,12 @@ export class WireLane implements Lane, PoolClient<WireConnection> {
     const requests = this.#requests
     let more = false
     for (let ticket = 0; ticket < requests.size; ticket++) {
-      if (requests.state[ticket] !== HELD) continue
-      if (requests.partAt[ticket]! > now) more = true
+      const request = requests.of(ticket)
+      if (request.state !== HELD) continue
+      if (request.partAt > now) more = true
       else {
-        requests.held[ticket] = now - requests.startedAt[ticket]!
-        requests.startedAt[ticket] = now
+        request.held = now - request.startedAt
+        request.startedAt = now
         this.#submit(ticket, now)
       }
     }
@@ -173,22 +173,22 @@ export class WireLane implements Lane, PoolClient<WireConnection> {
   }
 
   isWaiting(ticket: number): boolean {
-    return this.#requests.state[ticket] === WAITING
+    return this.#requests.of(ticket).state === WAITING
   }
 
   /** Users go on only with their answer: theirs is no load that would come on top. */
   isLate(ticket: number, now: number): boolean {
-    return this.#requests.user[ticket] === NO_USER && now - this.#requests.startedAt[ticket]! >= LATE_MS
+    return this.#requests.of(ticket).user === NO_USER && now - this.#requests.of(ticket).startedAt >= LATE_MS
   }
 
   sending(ticket: number, connection: WireConnection): string | undefined {
-    const requests = this.#requests
-    requests.state[ticket] = SENT
-    requests.partAt[ticket] = this.#pool.now
-    requests.connection[ticket] = connection
-    if (connection.isFresh) connection.times.sent(requests.startedAt[ticket]!, requests.partAt[ticket]!)
+    const request = this.#requests.of(ticket)
+    request.state = SENT
+    request.partAt = this.#pool.now
+    request.connection = connection
+    if (connection.isFresh) connection.times.sent(request.startedAt, request.partAt)
     const message = this.#own?.filled(ticket)?.message
-    requests.bytes[ticket] = message === undefined ? this.#request.message.length : message.length
+    request.bytes = message === undefined ? this.#request.message.length : message.length
     return message
   }
 
@@ -198,7 +198,7 @@ export class WireLane implements Lane, PoolClient<WireConnection> {
 
   unconnected(ticket: number, kind: string, cause: string | null): void {
     if (kind === 'exhausted') this.#warnOnce(exhaustion(cause))
-    this.#backOff.failed(this.#requests.user[ticket]!)
+    this.#backOff.failed(this.#requests.of(ticket).user)
     this.#refuse(ticket, kind, cause)
   }
 
@@ -211,28 +211,29 @@ export class WireLane implements Lane, PoolClient<WireConnection> {
   }
 
   settled(connection: WireConnection, ticket: number, outcome: Outcome): void {
-    const user = this.#requests.user[ticket]!
+    const request = this.#requests.of(ticket)
+    const { user } = request
     // A server that takes connections only to end them is as good as one that takes none.
     if (connection.isProven) this.#backOff.succeeded(user)
     else this.#backOff.failed(user)
-    const requests = this.#requests
-    outcome.bytesSent = requests.bytes[ticket]!
-    outcome.heldMs = requests.held[ticket]!
-    outcome.waitedMs = Math.max(0, requests.partAt[ticket]! - requests.startedAt[ticket]!)
+    outcome.bytesSent = request.bytes
+    outcome.heldMs = request.held
+    outcome.waitedMs = Math.max(0, request.partAt - request.startedAt)
     this.#settle(ticket, outcome)
   }
 
   #settle(ticket: number, outcome: Outcome): void {
-    this.#requests.state[ticket] = IDLE
+    this.#requests.of(ticket).state = IDLE
     this.#sink.settled(ticket, outcome)
   }
 
   cut(ticket: number, kind: string): void {
-    const requests = this.#requests
-    const state = requests.state[ticket]
-    if (state === SENT) requests.connection[ticket]!.cut(kind)
+    if (ticket >= this.#requests.size) return
+    const request = this.#requests.of(ticket)
+    const { state } = request
+    if (state === SENT) request.connection!.cut(kind)
     else if (state === WAITING) {
-      requests.state[ticket] = IDLE
+      request.state = IDLE
       this.#pool.withdraw()
       this.#refuse(ticket, kind)
     } else if (state === HELD) this.#refuse(ticket, kind)
@@ -243,7 +244,7 @@ export class WireLane implements Lane, PoolClient<WireConnection> {
     const requests = this.#requests
     let active = false
     for (let ticket = 0; ticket < requests.size; ticket++) {
-      if (requests.state[ticket] === IDLE) continue
+      if (requests.of(ticket).state === IDLE) continue
       const kind = this.#overdue(ticket, now)
       if (kind === null) active = true
       else this.cut(ticket, kind)
@@ -255,17 +256,17 @@ export class WireLane implements Lane, PoolClient<WireConnection> {
   #overdue(ticket: number, now: number): string | null {
     const { phases } = this.#request
     const timeoutMs = this.#timeoutOf?.(ticket) ?? this.#request.timeoutMs
-    const { state, startedAt, partAt, connection } = this.#requests
-    const sent = state[ticket] === SENT
-    if (now - startedAt[ticket]! >= timeoutMs) return sent ? 'timeout' : 'connect_timeout'
-    if (!sent || now - partAt[ticket]! < phases.firstByteMs) return null
-    return connection[ticket]!.isReceiving(ticket) ? null : 'first_byte_timeout'
+    const { state, startedAt, partAt, connection } = this.#requests.of(ticket)
+    const sent = state === SENT
+    if (now - startedAt >= timeoutMs) return sent ? 'timeout' : 'connect_timeout'
+    if (!sent || now - partAt < phases.firstByteMs) return null
+    return connection!.isReceiving(ticket) ? null : 'first_byte_timeout'
   }
 
   async close(): Promise<void> {
     this.#sweep.stop()
     this.#heldSweep.stop()
-    this.#requests.state.fill(IDLE)
+    this.#requests.clear()
     this.#own?.clear()
     await this.#pool.close()
   }
