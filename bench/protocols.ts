@@ -27,6 +27,8 @@ import { describeMachine, loadNow, machineText } from './support/machine.ts'
 import { choosePinning, joinTarget } from './support/pinning.ts'
 
 const CONNECTIONS = 64
+/** V8 compiles what is done once a turn or once a second for as long: that is starting, and no cost of an operation. */
+const SETTLE_MS = 2500
 const SOURCES = 'bin/vajra.ts'
 
 /** A case whose server is up. */
@@ -122,7 +124,14 @@ async function main(): Promise<number> {
   }
   if (contests.length === 0) throw new Error('no case has both its server and a peer')
 
-  const bench = { folder, inside: pinning.generator, env: trusting(certificate), connections: CONNECTIONS, seconds }
+  const bench = {
+    folder,
+    inside: pinning.generator,
+    env: trusting(certificate),
+    connections: CONNECTIONS,
+    seconds,
+    settleMs: SETTLE_MS,
+  }
   const { samples, failures } = await playRounds(contests, bench, rounds)
   const comparisons = contests.flatMap(({ case: { name, title }, ours, peers }) => {
     const of = (tool: Tool) => samples.filter((sample) => sample.case === name && sample.tool === tool.name)

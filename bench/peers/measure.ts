@@ -28,6 +28,8 @@ export interface Bench {
   readonly connections: number
   /** Measured span of each run. */
   readonly seconds: number
+  /** In the place of {@link SETTLE_MS}; flat out only. */
+  readonly settleMs?: number
 }
 
 /** What of a target is needed while a tool fires at it. */
@@ -39,13 +41,13 @@ export interface CountingTarget {
 }
 
 /** Whole seconds, because some tools take no others. */
-function runSeconds(seconds: number): number {
-  return Math.ceil(seconds + (SETTLE_MS + AFTER_MS) / 1000)
+function runSeconds({ seconds, settleMs = SETTLE_MS }: Bench): number {
+  return Math.ceil(seconds + (settleMs + AFTER_MS) / 1000)
 }
 
 /** As fast as its connections allow. */
 export async function measureClosed(bench: Bench, tool: Tool, target: CountingTarget): Promise<Measured> {
-  return measureRun(bench, tool, target, null, runSeconds(bench.seconds), false, null)
+  return measureRun(bench, tool, target, null, runSeconds(bench), false, null)
 }
 
 /**
@@ -62,7 +64,7 @@ export async function measureExactly(
   wholeSeconds: number | null,
 ): Promise<Measured> {
   await target.begin(shape)
-  const seconds = wholeSeconds ?? runSeconds(bench.seconds)
+  const seconds = wholeSeconds ?? runSeconds(bench)
   return measureRun(bench, tool, target, rate, seconds, wholeSeconds !== null, () => target.log())
 }
 
@@ -106,7 +108,7 @@ async function measureSpan(
   run: ToolProcess,
   target: CountingTarget,
   before: number,
-  { inside, seconds }: Bench,
+  { inside, seconds, settleMs = SETTLE_MS }: Bench,
 ): Promise<{
   readonly ms: number
   readonly requests: number
@@ -121,7 +123,7 @@ async function measureSpan(
     if (performance.now() > deadline) throw new Error(`no request within ${START_MS / 1000} s`)
     await sleep(20)
   }
-  await sleep(SETTLE_MS)
+  await sleep(settleMs)
   const [from, usageFrom, busyFrom, waitedFrom] = [await countAt(target), run.usage(), busy(), runDelayMs(target.pid)]
   await sleep(seconds * 1000)
   const [to, usageTo, busyTo, waitedTo] = [await countAt(target), run.usage(), busy(), runDelayMs(target.pid)]
