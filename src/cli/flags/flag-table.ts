@@ -192,6 +192,7 @@ export const FLAGS = Object.freeze({
     readUser,
   ),
   insecure: switchFlag({ describe: 'take any certificate of the servers', short: 'k' }),
+  http2: switchFlag({ describe: 'speak HTTP/2: agreed on in TLS with https://, at once with http://' }),
   targets: pathFlag({
     describe: 'file of requests to take in turns, as Vegeta reads it: METHOD URL, then headers and @FILE for a body',
     placeholder: 'FILE',

@@ -84,7 +84,7 @@ const OURS: Readonly<Record<string, Names>> = {
 const NEW_CONNECTIONS = 'a suite opens new ones with `connections: perRequest`'
 const REDIRECTS = 'redirects are followed where a suite says `redirects: 5`'
 const COMPRESSION = "nothing is compressed, unless it is asked for: --header 'accept-encoding: gzip'"
-const HTTP_1 = 'requests are HTTP/1.1'
+const HTTP_2 = 'HTTP/2 is spoken by `vajra quick --http2`, and where a request of a suite says `version: 2`'
 const PROXY = 'a suite names one with `proxy: http://HOST:PORT`'
 
 /** By their names, what has no flag here, or needs none. */
@@ -98,9 +98,11 @@ const WITHOUT_FLAG: Readonly<Record<string, string>> = {
   L: REDIRECTS,
   'disable-compression': COMPRESSION,
   compressed: COMPRESSION,
-  h2: HTTP_1,
-  http2: HTTP_1,
-  'http1.1': `${HTTP_1} without a flag`,
+  h2: HTTP_2,
+  h2c: HTTP_2,
+  http2: HTTP_2,
+  'http2-prior-knowledge': HTTP_2,
+  'http1.1': 'requests are HTTP/1.1 without a flag',
   proxy: PROXY,
   x: PROXY,
   verbose: VERBOSE,

@@ -14,6 +14,7 @@ export const QUICK_FLAGS = [
   'user',
   'timeout',
   'insecure',
+  'http2',
   'targets',
   'threshold',
 ] as const

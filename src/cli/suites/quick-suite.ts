@@ -70,7 +70,7 @@ function requestOf(url: string, settings: QuickSettings, bodies: SentBodies): Re
       url: /^[a-z][a-z0-9+.-]*:\/\//i.test(url) ? url : `http://${url}`,
       ...(header.length > 0 && { headers: joined(header) }),
       ...(body !== undefined && { body: bodies.of(body) }),
-      ...timeoutOf(settings),
+      ...ofEach(settings),
     },
   }
 }
@@ -93,14 +93,15 @@ function targetsIn(settings: QuickSettings, bodies: SentBodies): readonly Reques
         url: target.url,
         ...(headers.length > 0 && { headers: joined(headers) }),
         ...(written !== undefined && { body: bodies.of(written) }),
-        ...timeoutOf(settings),
+        ...ofEach(settings),
       },
     }
   })
 }
 
-function timeoutOf({ timeout }: QuickSettings): { readonly timeout?: string } {
-  return timeout === undefined ? {} : { timeout: `${timeout}ms` }
+/** What holds for each request, wherever it was named. */
+function ofEach({ timeout, http2 }: QuickSettings): { readonly timeout?: string; readonly version?: 2 } {
+  return { ...(timeout !== undefined && { timeout: `${timeout}ms` }), ...(http2 && { version: 2 }) }
 }
 
 /** In turns. Where they go to several hosts their names tell which. */

@@ -1,6 +1,7 @@
 /** What codes of Node.js, OpenSSL and the system mean for a target, and what to do: for pre-flight and for reports. */
 
 import type { FailureWords } from '../../language.ts'
+import { explainHttp2 } from './http2-words.ts'
 import { explainKerberos } from './kerberos-words.ts'
 
 const words = (what: string, hint: string): FailureWords => ({ what, hint })
@@ -16,7 +17,7 @@ const SELF_SIGNED = words('has a self-signed certificate, which this node does n
 const NO_FILE = words('cannot be connected to: this process has no file left', 'raise the limit (ulimit -n)')
 const ONLY_HTTP2 = words(
   'speaks HTTP/2 only, or another protocol, and not HTTP/1.1',
-  'have it answer HTTP/1.1 too, or aim at the server behind it',
+  'write `version: 2` in the request, or give `vajra quick` the flag --http2',
 )
 
 const ONE_LENGTH = 'have the target, or the proxy before it, send one of them only'
@@ -113,6 +114,7 @@ const CERTIFICATE_REFUSED = words(
 export function explainFailure(cause: string): FailureWords | undefined {
   const [code = '', more = ''] = cause.split(' ', 2)
   if (Object.hasOwn(WORDS, code)) return WORDS[code]
+  if (code.startsWith('H2_')) return explainHttp2(code, more)
   if (code === 'NOT_NAMED') {
     const hint = `if it is meant, name it in \`hosts\` of a request: hosts: ["${more}"]`
     return words('leads to a host that the suite does not name', hint)

@@ -13,6 +13,9 @@ export async function loadDriver(name: HttpDriverName): Promise<HttpDriver> {
 
 async function importDriver(name: HttpDriverName): Promise<HttpDriver> {
   if (name === 'wire') return (await import('./wire/wire-driver.ts')).wireDriver
+  if (name === 'wire/h2') return (await import('./http2/http2-driver.ts')).http2Driver
+  if (name === 'wire/auto') return (await import('./http2/auto-driver.ts')).autoDriver
+  if (name === 'node/h2') return (await import('./http2/node-driver.ts')).nodeDriver
   return (await import('./undici/undici-driver.ts')).undiciDriver
 }
 

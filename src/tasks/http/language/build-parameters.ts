@@ -5,7 +5,7 @@ import { buildConnection } from '../../../suite/contents/connection-spec.ts'
 import { resolveUrlTemplate } from '../../../suite/templates/url-template.ts'
 import type { BuildAround } from '../../language.ts'
 import { buildBody } from './bodies/build-body.ts'
-import { type HttpParameters, type PhaseTimeouts, SOCKET_TARGET } from './http-parameters.ts'
+import { driverName, type HttpParameters, type PhaseTimeouts, SOCKET_TARGET, streamLimits } from './http-parameters.ts'
 import type { WrittenHttp, WrittenTimeouts } from './http-schema.ts'
 import { buildFollowing } from './links.ts'
 import { longForm } from './short-form.ts'
@@ -26,7 +26,6 @@ export function buildHttpParameters(written: WrittenHttp, around: BuildAround): 
     form,
     multipart,
     timeout = DEFAULT_TIMEOUT_MS,
-    driver = 'wire',
     pipelining = 1,
     warmConnections,
     redirects = 0,
@@ -52,7 +51,8 @@ export function buildHttpParameters(written: WrittenHttp, around: BuildAround): 
     ...sentBody,
     timeoutMs: total,
     phases: typeof timeout === 'number' ? undefined : buildPhases(timeout, total),
-    driver,
+    driver: driverName(request),
+    ...streamLimits(request),
     pipelining,
     warmConnections,
     ...(hosts === undefined ? {} : { hosts }),

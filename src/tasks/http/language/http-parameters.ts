@@ -10,8 +10,32 @@ type Long = Exclude<WrittenHttp, string>
 /** Parameters that are there, whether or not the suite has them. */
 type Given<Key extends keyof Long> = { readonly [K in Key]: NonNullable<Long[K]> }
 
-/** What sends HTTP requests. */
-export type HttpDriverName = NonNullable<Long['driver']>
+/** What sends HTTP requests, and in which version where that is not 1.1: as reports name it. */
+export const DRIVER_NAMES = ['wire', 'undici', 'wire/h2', 'wire/auto', 'node/h2'] as const
+export type HttpDriverName = (typeof DRIVER_NAMES)[number]
+
+export function driverName({ driver = 'wire', version = 1.1 }: Pick<Long, 'driver' | 'version'>): HttpDriverName {
+  if (driver === 'node') return 'node/h2'
+  if (version === 'auto') return 'wire/auto'
+  return Number(version) === 2 ? 'wire/h2' : driver
+}
+
+export function versionOf(driver: HttpDriverName): 1.1 | 2 | 'auto' {
+  if (driver === 'wire/auto') return 'auto'
+  return driver.endsWith('/h2') ? 2 : 1.1
+}
+
+/** What a connection of HTTP/2 carries; missing where the suite does not say. */
+export interface StreamLimits {
+  /** Most requests at once. */
+  readonly streams?: number | undefined
+  /** Most requests in its life. */
+  readonly requestsPerConnection?: number | undefined
+}
+
+export function streamLimits({ streams, requestsPerConnection }: StreamLimits): StreamLimits {
+  return { ...(streams && { streams }), ...(requestsPerConnection && { requestsPerConnection }) }
+}
 
 /** Time allowed for the parts of a request that are over before its last byte, in milliseconds. */
 export interface PhaseTimeouts {
@@ -37,7 +61,8 @@ export interface Following {
  * What is fired: what the suite has, with defaults filled in, and what became of the rest. URL, values of headers that are no
  * references, and body are templates.
  */
-export interface HttpParameters extends Given<'url' | 'driver' | 'pipelining'>, Connection {
+export interface HttpParameters extends Given<'url' | 'pipelining'>, Connection, StreamLimits {
+  readonly driver: HttpDriverName
   /** By name in lower case; several values of one name are one. */
   readonly headers: Readonly<Record<string, string>>
   readonly method: string

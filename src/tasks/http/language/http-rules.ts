@@ -23,6 +23,7 @@ import { isIdempotent } from './http-parameters.ts'
 import { METHODS } from './http-schema.ts'
 import { isLink, linkProblems } from './links.ts'
 import { longForm } from './short-form.ts'
+import { versionProblems } from './version-rules.ts'
 
 type Path = readonly PropertyKey[]
 
@@ -33,7 +34,12 @@ const BEHIND = new RegExp(`\\s+(?:HTTP/[\\d.]+|${METHODS.join('|')})\\s*$`)
 export function httpProblems(raw: unknown, outer: RulesAround): Remark[] {
   const request = isMap(raw) ? raw : {}
   const around = { ...outer, target: targetOver(request, outer) }
-  return [...requestProblems(raw, around), ...requestAuthProblems(raw, around), ...connectedProblems(request, around)]
+  return [
+    ...requestProblems(raw, around),
+    ...requestAuthProblems(raw, around),
+    ...connectedProblems(request, around),
+    ...versionProblems(request, around),
+  ]
 }
 
 function requestAuthProblems(raw: unknown, { target, auth, path }: RulesAround): Problem[] {

@@ -10,8 +10,11 @@ import { bodySchema, formSchema, multipartSchema } from './bodies/body-shape.ts'
 
 export const METHODS = ['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS'] as const
 
-/** What sends HTTP requests: a driver written for load, or the general client. */
-export const HTTP_DRIVERS = ['wire', 'undici'] as const
+/** What sends HTTP requests: a driver written for load, or the general client for HTTP/1.1 or for HTTP/2. */
+export const HTTP_DRIVERS = ['wire', 'undici', 'node'] as const
+
+/** Requests at once on a connection: servers allow a few hundred. */
+const MOST_STREAMS = 10_000
 
 const url = z.string().meta({
   title: 'URL',
@@ -103,10 +106,31 @@ export const httpMapSchema = z
           'Hosts that no request of the suite names in its URL, and that redirects and links may lead to all the same, with their scheme. Named once, they hold for the whole suite.',
         examples: [['https://login.example']],
       }),
+    version: z.literal([1.1, 2, 'auto', '1.1', '2']).optional().meta({
+      title: 'Version',
+      description:
+        'Of HTTP. `2` is HTTP/2: agreed on in TLS with https://, spoken at once with http:// (h2c). `auto` is HTTP/2 where TLS agrees on it, and HTTP/1.1 elsewhere.',
+      default: 1.1,
+    }),
+    streams: z.int().min(1).max(MOST_STREAMS).optional().meta({
+      title: 'Streams',
+      description:
+        'Requests at once on one connection of HTTP/2, which is filled before the next is opened; fewer where the server says so. 1 gives each request in flight a connection.',
+      default: 100,
+    }),
+    requestsPerConnection: z
+      .int()
+      .min(1)
+      .optional()
+      .meta({
+        title: 'Requests per connection',
+        description: 'Requests after which a connection of HTTP/2 is replaced. Without it, when the server ends it.',
+        examples: [1000],
+      }),
     driver: z.enum(HTTP_DRIVERS).optional().meta({
       title: 'Driver',
       description:
-        '`wire` costs the generator least and reads answers strictly; `undici` is a general HTTP client. Without it, `wire` wherever it can do what is asked, which is everything a suite can ask for today.',
+        '`wire` costs the generator least and reads answers strictly; `undici` is a general client for HTTP/1.1, `node` one for HTTP/2. Without it, `wire` wherever it can do what is asked, which is everything a suite can ask for today.',
       default: 'wire',
     }),
     pipelining: z.int().min(1).max(LIMITS.pipelining).optional().meta({
@@ -123,7 +147,7 @@ export const httpMapSchema = z
       .meta({
         title: 'Warm connections',
         description:
-          'Connections that the whole mesh opens before the start, without a request; of scenarios that begin with the run. Without it, one for each user, or enough for the arrivals of 50 ms at the rate at which the load begins; 0 for none. Driver `wire` only.',
+          'Connections that the whole mesh opens before the start, without a request; of scenarios that begin with the run. Without it, one for each user, or enough for the arrivals of 50 ms at the rate at which the load begins; 0 for none. Not with the driver `undici`.',
         examples: [200],
       }),
   })
@@ -177,6 +201,14 @@ strayKeys.add(httpMapSchema, {
     socketPath: 'socket',
     unixSocket: 'socket',
     keepAlive: 'connections',
+    http2: 'version: 2',
+    h2: 'version: 2',
+    h2c: 'version: 2',
+    enableHttp2: 'version: auto',
+    protocol: 'version',
+    httpVersion: 'version',
+    maxConcurrentStreams: 'streams',
+    maxStreams: 'streams',
   },
 })
 

@@ -8,9 +8,9 @@ import { explainFailure } from '../../common/language/failure-words.ts'
 import type { TaskLanguage } from '../../language.ts'
 import { filesOfBody } from './bodies/body-texts.ts'
 import { buildHttpParameters } from './build-parameters.ts'
-import { type HttpParameters, socketUrl } from './http-parameters.ts'
+import { DRIVER_NAMES, type HttpParameters, socketUrl } from './http-parameters.ts'
 import { httpProblems } from './http-rules.ts'
-import { HTTP_DRIVERS, httpMapSchema, httpSchema, type WrittenHttp } from './http-schema.ts'
+import { httpMapSchema, httpSchema, type WrittenHttp } from './http-schema.ts'
 import { httpTemplates } from './http-templates.ts'
 import { isLink, withOrigins } from './links.ts'
 import { STEP_WORDS } from './other-words.ts'
@@ -20,7 +20,7 @@ import { longForm } from './short-form.ts'
  * CPU time that a load thread needs for a request at the least, in microseconds: what the fastest machine took that was
  * measured (bench/RESULTS.md), so that nobody is told that there are too few CPUs where they might do.
  */
-const LEAST_CPU_US = { wire: 9, undici: 15 }
+const LEAST_CPU_US = { wire: 9, undici: 15, 'wire/h2': 1, 'wire/auto': 1, 'node/h2': 15 }
 
 export const language = {
   title: 'HTTP request',
@@ -30,7 +30,7 @@ export const language = {
   form: httpMapSchema,
   answers: ['json', 'header', 'cookie', 'regex', 'css', 'xpath', 'status', 'url', 'body'],
   takesAuth: true,
-  drivers: HTTP_DRIVERS,
+  drivers: DRIVER_NAMES,
   templates: httpTemplates,
   otherWords: STEP_WORDS,
   problems: httpProblems,

@@ -2,6 +2,7 @@
 
 import type { LocalFinding } from '../../../base/finding.ts'
 import { formatMs } from '../../../suite/notation/format.ts'
+import { explainFailure } from '../../common/language/failure-words.ts'
 import { hardlySeen } from '../../common/preflight/judge-connection.ts'
 import { medianMs } from '../../preflight.ts'
 import type { RequestSeen, TargetSeen } from './observed.ts'
@@ -23,7 +24,7 @@ function judgeRequest(request: RequestSeen): Judged {
   const median = medianMs(answers) as number
   const took = answers.length === 1 ? formatMs(median) : `${formatMs(median)} (median of ${answers.length})`
   const closes = answers.some((answer) => answer.closes) ? ', and the connection closed after it' : ''
-  const seen = `${asked} is answered ${first.status} in ${took}${closes}`
+  const seen = `${asked} is answered ${first.status}${first.version === 2 ? ' over HTTP/2' : ''} in ${took}${closes}`
   if (own && first.status >= 400) return refused(seen, first.status)
   if (own && first.leadsTo !== undefined) {
     const hint =
@@ -73,6 +74,10 @@ function unanswered({ method, url, failure, timeoutMs }: RequestSeen): Judged {
   if (/ALERT|CERTIFICATE/.test(code)) {
     const hint = 'give the request `auth: { mtls: … }` with a certificate that the target accepts'
     return { level: 'FAIL', seen: `the target asks for another certificate of the client (${code})`, hint }
+  }
+  const words = /^(H2_|HTTP2$|TLS$|SSH$)/.test(code) ? explainFailure(code) : undefined
+  if (words !== undefined) {
+    return { level: 'FAIL', seen: `${asked} is not answered: the target ${words.what} (${code})`, hint: words.hint }
   }
   if (code.startsWith('HPE_')) {
     const hint = 'check that the port speaks HTTP/1.1, and https:// where it speaks TLS'

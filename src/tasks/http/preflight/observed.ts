@@ -38,6 +38,8 @@ export interface AnswerSeen {
   readonly ms: number
   /** The target closes the connection after it. */
   readonly closes: boolean
+  /** Of HTTP; missing for 1.1. */
+  readonly version?: 2
   /** Where a redirect leads, without its query, which may have a credential in it. */
   readonly leadsTo?: string
 }

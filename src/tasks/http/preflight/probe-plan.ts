@@ -7,7 +7,7 @@
 import type { Auth } from '../../../suite/contents/auth-spec.ts'
 import type { FiredTask } from '../../../suite/steps/fired-tasks.ts'
 import { slotsOf } from '../../../suite/templates/template.ts'
-import { type HttpParameters, originOf, socketUrl } from '../language/http-parameters.ts'
+import { type HttpParameters, originOf, socketUrl, versionOf } from '../language/http-parameters.ts'
 import type { ProbeRequest, ProbeTarget, Way } from './observed.ts'
 
 /** Different requests that are sent to one target. */
@@ -24,7 +24,15 @@ export function planProbes(all: readonly FiredTask[]): ProbeTarget[] {
     if (url === undefined) continue
     const { auth, tls, proxy, socket } = parameters
     const origin = socket === undefined ? url : socketUrl(socket)
-    const key = JSON.stringify([url, hostOf(parameters), auth?.mtls ?? null, tls, proxy, socket])
+    const key = JSON.stringify([
+      url,
+      hostOf(parameters),
+      auth?.mtls ?? null,
+      tls,
+      proxy,
+      socket,
+      versionOf(parameters.driver),
+    ])
     const group = groups.get(key)
     if (group === undefined) groups.set(key, { origin, tasks: [fired] })
     else group.tasks.push(fired)

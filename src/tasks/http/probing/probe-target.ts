@@ -2,24 +2,29 @@
 
 import { Agent, request as httpRequest } from 'node:http'
 import type { Socket } from 'node:net'
+import type { TLSSocket } from 'node:tls'
 import { isRedirect } from '../../../suite/answers/redirects.ts'
 import type { Deadline } from '../../../system/deadline.ts'
 import { addressOf, isSecure } from '../../common/firing/connecting/route.ts'
+import type { Http2Pool } from '../../common/firing/http2/pool.ts'
 import type { Failed, TlsSeen } from '../../common/preflight/connection-seen.ts'
 import { codeOf, connect, type LookedUp, lookUp, secure, tunnel } from '../../common/probing/connect.ts'
-import { type PreparedRequest, USER_AGENT } from '../firing/request/prepared-request.ts'
+import type { PreparedRequest } from '../firing/request/prepared-request.ts'
 import { HEAD_LIMIT } from '../firing/responses/response-parser.ts'
+import { versionOf } from '../language/http-parameters.ts'
 import type { AnswerSeen, ProbeRequest, ProbeTarget, RequestSeen, TargetSeen } from '../preflight/observed.ts'
-import { statusWhenFired } from './read-when-fired.ts'
+import { askByHttp2, poolTo } from './ask-by-http2.ts'
+import { asProbe, placeOf } from './probe-words.ts'
+import { speaksHttp2, statusWhenFired } from './read-when-fired.ts'
 
 /** A request is not sent again once its answers have taken so long together, in milliseconds. */
 const ENOUGH_MS = 500
 
+/** Also where only HTTP/2 will do: so a server without it still shows its certificate. */
+const BOTH = ['h2', 'http/1.1']
+
 /** Of a Unix socket. */
 const NO_NAME: LookedUp = { seen: null, addresses: [] }
-
-/** So that whoever reads the log of the target can tell. Unless the suite sets another. */
-const PROBE_AGENT = `${USER_AGENT} (pre-flight)`
 
 export interface ProbeOptions {
   /** How often a request is sent at the most. */
@@ -41,19 +46,21 @@ export async function probeTarget(target: ProbeTarget, options: ProbeOptions): P
   if (socket === null) return { ...nothing, dns, tcp }
   let tls: TlsSeen | null = null
   const open = [socket]
+  let pool: Http2Pool | undefined
   try {
     const [first] = requests
     const prepared = first === undefined ? null : await deadline.within(prepare(first), deadline.leftMs, () => null)
     if (prepared === null) return { ...nothing, dns, tcp }
     let connection = socket
     const { proxy } = prepared
+    const version = versionOf(first!.parameters.driver)
     const isEncrypted = isSecure(prepared)
     if (isEncrypted && proxy !== undefined) {
       const refusal = await tunnel(socket, { ...prepared, proxy }, deadline)
       if (refusal !== null) return { ...nothing, dns, tcp: refusal }
     }
     if (isEncrypted) {
-      const secured = await secure(socket, prepared, deadline)
+      const secured = await secure(socket, version === 1.1 ? prepared : { ...prepared, protocols: BOTH }, deadline)
       tls = secured.seen
       if (secured.socket === null) return { ...nothing, dns, tcp, tls }
       connection = secured.socket
@@ -71,23 +78,30 @@ export async function probeTarget(target: ProbeTarget, options: ProbeOptions): P
       open.push(secured.socket)
       return secured.socket
     }
-    const sender = new Sender(connection, again, deadline)
+    if (version === 2 || (connection as TLSSocket).alpnProtocol === 'h2') {
+      connection.destroy()
+      pool = poolTo(prepared)
+    }
+    const sender = new Sender(connection, again)
+    const ask: Ask = (request, isWire) =>
+      pool === undefined ? sender.send(request, isWire) : askByHttp2(pool, request)
     const seen: RequestSeen[] = []
-    for (const request of requests) seen.push(await sendSome(request, sender, options))
+    for (const request of requests) seen.push(await sendSome(request, ask, options))
     return { origin, way, path, dns, tcp, tls, requests: seen }
   } finally {
     for (const each of open) each.destroy()
+    await pool?.close()
   }
 }
 
-async function sendSome(request: ProbeRequest, sender: Sender, options: ProbeOptions): Promise<RequestSeen> {
+async function sendSome(request: ProbeRequest, ask: Ask, options: ProbeOptions): Promise<RequestSeen> {
   const { deadline, prepare, repeats } = options
   const { method, timeoutMs, url, following, driver } = request.parameters
   const answers: AnswerSeen[] = []
   let failure: Failed | null = null
   const prepared = await deadline.within(prepare(request), deadline.leftMs, () => null)
   while (prepared !== null && answers.length < repeats && deadline.leftMs > 0) {
-    const answer = await sender.send(prepared, driver !== 'undici')
+    const answer = await inTime(ask(prepared, driver !== 'undici'), deadline)
     if ('code' in answer) {
       failure = answer
       break
@@ -100,20 +114,22 @@ async function sendSome(request: ProbeRequest, sender: Sender, options: ProbeOpt
   return { path: request.path, own: request.own, method, url: placeOf(url) ?? url, timeoutMs, answers, failure }
 }
 
-/** A URL as it is shown; undefined for none. */
-function placeOf(url: string | undefined, base?: string): string | undefined {
-  const parsed = url === undefined ? null : URL.parse(url, base)
-  return parsed === null ? undefined : `${parsed.origin}${parsed.pathname}`.slice(0, 200)
+/** The whole answer, or why there is none. @param isWire whether the driver for load will send it */
+type Ask = (request: PreparedRequest, isWire: boolean) => Promise<AnswerSeen | Failed>
+
+function inTime(answer: ReturnType<Ask>, deadline: Deadline): ReturnType<Ask> {
+  const begin = performance.now()
+  const fail = (code: string): Failed => ({ ok: false, ms: performance.now() - begin, code })
+  const caught = answer.catch((error: unknown) => fail(speaksHttp2(error) ? 'HTTP2' : codeOf(error)))
+  return deadline.within(caught, deadline.leftMs, () => fail('TIMEOUT'))
 }
 
 /** Sends requests one after the other over one connection, and over another one when the target has closed it. */
 class Sender {
   readonly #agent = new Agent({ keepAlive: true, maxSockets: 1 })
-  readonly #deadline: Deadline
 
-  constructor(first: Socket, again: () => Promise<Socket>, deadline: Deadline) {
+  constructor(first: Socket, again: () => Promise<Socket>) {
     let unused: Socket | null = first
-    this.#deadline = deadline
     this.#agent.createConnection = (_options, done) => {
       const socket = unused
       unused = null
@@ -126,15 +142,7 @@ class Sender {
     }
   }
 
-  /** The whole answer, or why there is none. @param isWire whether the driver for load will send it */
-  async send(request: PreparedRequest, isWire: boolean): Promise<AnswerSeen | Failed> {
-    const begin = performance.now()
-    const fail = (code: string): Failed => ({ ok: false, ms: performance.now() - begin, code })
-    const exchange = this.#exchange(request, isWire).catch((error: unknown) => fail(codeOf(error)))
-    return this.#deadline.within<AnswerSeen | Failed>(exchange, this.#deadline.leftMs, () => fail('TIMEOUT'))
-  }
-
-  #exchange({ origin, options: sent }: PreparedRequest, isWire: boolean): Promise<AnswerSeen> {
+  send({ origin, options: sent }: PreparedRequest, isWire: boolean): Promise<AnswerSeen> {
     const { method, path, headers, body } = sent
     const begin = performance.now()
     return new Promise((resolve, reject) => {
@@ -175,7 +183,7 @@ function fieldsOf(headers: readonly string[], host: string): Record<string, stri
     : { host }
   for (let i = 0; i < headers.length; i += 2) {
     const [name = '', value = ''] = headers.slice(i, i + 2)
-    fields[name] = name === 'user-agent' && value === USER_AGENT ? PROBE_AGENT : value
+    fields[name] = asProbe(value)
   }
   return fields
 }

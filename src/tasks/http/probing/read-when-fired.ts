@@ -1,6 +1,13 @@
 /** Node.js refuses some answers that the driver for load reads: those keep no run from starting. */
 
 import { ResponseParser } from '../firing/responses/response-parser.ts'
+import { spokenInstead } from '../firing/responses/spoken-instead.ts'
+
+/** Whether what Node.js has refused as an answer is a frame of HTTP/2. */
+export function speaksHttp2(error: unknown): boolean {
+  const { rawPacket } = error as { readonly rawPacket?: unknown }
+  return rawPacket instanceof Uint8Array && spokenInstead(rawPacket, rawPacket.length) === 'HTTP2'
+}
 
 /**
  * The status of an answer that Node.js has refused; undefined where the driver would refuse it too.

@@ -38,12 +38,14 @@ function build(written: WrittenScript, { target, auth: around, connections = [] 
     secrets = {},
     tasks = [],
     hosts = [],
+    httpVersion,
   } = typeof written === 'string' ? { file: written } : written
   const auth = buildAuth(...around)
   return {
     ...{ file, entry: 'default', parameters, secrets, tasks, hosts },
     ...(target !== undefined && { target }),
     ...(auth !== undefined && { auth }),
+    ...(httpVersion === 'auto' ? { httpVersion } : Number(httpVersion) === 2 && { httpVersion: 2 as const }),
     ...buildConnection(...connections),
   }
 }

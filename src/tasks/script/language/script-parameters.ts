@@ -15,4 +15,6 @@ export interface ScriptParameters extends CodeParameters, Connection {
   /** For the script, as they are written. */
   readonly parameters: Readonly<Record<string, unknown>>
   readonly auth?: Auth
+  /** Of its requests; missing for 1.1. */
+  readonly httpVersion?: 2 | 'auto'
 }

@@ -55,6 +55,11 @@ export const scriptMapSchema = z
         description: 'Plugins that the script calls: only nodes that have them fire it.',
         examples: [['line']],
       }),
+    httpVersion: z.literal([1.1, 2, 'auto', '1.1', '2']).optional().meta({
+      title: 'Version of HTTP',
+      description: 'Of the requests that it sends, as `version` of a request in a suite.',
+      default: 1.1,
+    }),
     hosts: z
       .array(z.string())
       .min(1)
@@ -71,7 +76,14 @@ export const scriptMapSchema = z
 strayKeys.add(scriptMapSchema, {
   name: 'script',
   beside: ['name', 'load', 'data', 'auth', 'tls', 'cookies', 'tags', 'pacing'],
-  synonyms: { path: 'file', params: 'parameters', args: 'parameters', plugins: 'tasks' },
+  synonyms: {
+    path: 'file',
+    params: 'parameters',
+    args: 'parameters',
+    plugins: 'tasks',
+    version: 'httpVersion',
+    http2: 'httpVersion: 2',
+  },
 })
 
 export const scriptSchema = z.union([file, scriptMapSchema]).meta({

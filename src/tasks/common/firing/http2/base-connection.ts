@@ -25,6 +25,8 @@ export interface ConnectionOwner {
   opened(connection: BaseConnection): void
   /** It has more room, or less. */
   changed(connection: BaseConnection): void
+  /** Ends the link of one that was open. */
+  release(link: Link): void
   /** Told once, before its streams are. */
   closed(connection: BaseConnection, kind: string, cause: string | null): void
 }
@@ -46,7 +48,7 @@ export abstract class BaseConnection implements LinkEvents, Carrier {
   lastId = -1
   /** It is retired with this stream. */
   highestId = HIGHEST
-  /** The last stream that the server has taken before it went away in good order; -1 where it has not. */
+  /** The last stream that the server has taken before it went away in good order, amid requests; -1 where it has not. */
   lastTakenId = -1
   /** At once, as the server says. */
   mostStreams = Number.POSITIVE_INFINITY
@@ -155,7 +157,7 @@ export abstract class BaseConnection implements LinkEvents, Carrier {
 
   #retire(): void {
     this.isRetired = true
-    if (this.streams.size === 0) this.close(...this.#ending('closed', null))
+    if (this.streams.size === 0) this.close(...this.ending('closed', null))
     else this.#owner.changed(this)
   }
 
@@ -163,26 +165,26 @@ export abstract class BaseConnection implements LinkEvents, Carrier {
   goesAway(lastId: number, code: number): void {
     this.#awayCode = code
     this.isRetired = true
-    if (code === NO_ERROR && lastId <= this.lastId) this.lastTakenId = lastId
+    if (code === NO_ERROR && lastId <= this.lastId && this.streams.size > 0) this.lastTakenId = lastId
     const cause = code === NO_ERROR ? 'H2_NOT_TAKEN' : `H2_GOAWAY ${codeName(code)}`
     for (const stream of this.streams.values()) if (stream.id > lastId) this.fail(stream, 'goaway', cause, -1)
     if (!this.isClosed) this.#retire()
   }
 
   /** A server that has said why it goes is taken at its word. */
-  #ending(kind: string, cause: string | null): [kind: string, cause: string | null] {
+  protected ending(kind: string, cause: string | null): [kind: string, cause: string | null] {
     return this.#awayCode < 0 ? [kind, cause] : ['goaway', `H2_GOAWAY ${codeName(this.#awayCode)}`]
   }
 
   ended(): void {
-    this.close(...this.#ending('closed', this.wasOpened ? null : 'H2_NO_SETTINGS'))
+    this.close(...this.ending('closed', this.wasOpened ? null : 'H2_NO_SETTINGS'))
   }
 
   failed(_link: Link, error: Error): void {
     const told = onTheWay(error, this.#route)
     const cause = errorCause(told)
     if (cause === 'ERR_SSL_TLSV1_ALERT_NO_APPLICATION_PROTOCOL') this.close('protocol', NOT_AGREED)
-    else this.close(...this.#ending(errorKind(told), cause))
+    else this.close(...this.ending(errorKind(told), cause))
   }
 
   /** Ends it, and fails what is in flight on it. @param code that the server is told */
@@ -208,7 +210,8 @@ export abstract class BaseConnection implements LinkEvents, Carrier {
     clearTimeout(this.#timer)
     if (link === null) return
     this.farewell(link, code)
-    link.destroy()
+    if (this.wasOpened) this.#owner.release(link)
+    else link.destroy()
     this.#gone = link.closed()
   }
 }

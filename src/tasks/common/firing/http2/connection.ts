@@ -59,7 +59,7 @@ export class Http2Connection extends BaseConnection implements Receiver, Outlet 
   }
 
   get backlog(): number {
-    return (this.link as { readonly backlog?: number } | null)?.backlog ?? 0
+    return this.link?.backlog ?? 0
   }
 
   flush(octets: Uint8Array): void {

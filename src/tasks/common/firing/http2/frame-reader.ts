@@ -99,7 +99,12 @@ export class FrameReader {
   }
 }
 
+/** The cause where the first octets of a server are those of another protocol. */
+export function knownBeginning(octets: Uint8Array): string | undefined {
+  const text = String.fromCharCode(...octets.subarray(0, FRAME_HEAD_BYTES))
+  return BEGINNINGS.find(([beginning]) => text.startsWith(beginning))?.[1]
+}
+
 function spoken(octets: Uint8Array): string {
-  const text = String.fromCharCode(...octets)
-  return BEGINNINGS.find(([beginning]) => text.startsWith(beginning))?.[1] ?? 'H2_NOT_SPOKEN'
+  return knownBeginning(octets) ?? 'H2_NOT_SPOKEN'
 }

@@ -9,7 +9,7 @@
 import { performance } from 'node:perf_hooks'
 import { BackOff } from '../connecting/back-off.ts'
 import { FIRST_WINDOW } from '../connecting/connect-window.ts'
-import type { OpenLink } from '../connecting/link.ts'
+import type { Link, OpenLink } from '../connecting/link.ts'
 import type { BaseConnection, ConnectionOwner, Http2Route } from './base-connection.ts'
 import { Http2Connection } from './connection.ts'
 import { HIGHEST } from './frames.ts'
@@ -33,8 +33,15 @@ export interface PoolOptions {
   readonly connections?: number | undefined
   /** Streams in the life of a connection. */
   readonly lifetime?: number | undefined
+  /** Ends a link that was in use; it is destroyed unless given. */
+  readonly end?: ((link: Link) => void) | undefined
   /** Who writes the frames; we ourselves unless given. */
   readonly framing?: (new (owner: ConnectionOwner, route: Http2Route) => BaseConnection) | undefined
+}
+
+export interface Hindrance {
+  readonly kind: string
+  readonly cause: string | null
 }
 
 export class Http2Pool implements ConnectionOwner, TurnWork {
@@ -58,7 +65,8 @@ export class Http2Pool implements ConnectionOwner, TurnWork {
   #expected: number
   /** The stream with which the server has ended a connection, as it will the next. */
   #lastTakenId = HIGHEST
-  #isFailing = false
+  /** How the last connection has ended that answered nothing; null once another is open. */
+  failure: Hindrance | null = null
   #notBefore = 0
   #pause: NodeJS.Timeout | undefined
   #isDue = false
@@ -83,10 +91,18 @@ export class Http2Pool implements ConnectionOwner, TurnWork {
     return this.#usable.size === 0 || this.#opening > 0
   }
 
-  /** Opens connections ahead, for so many streams at once. Never rejects; one failure ends it. */
-  warm(streams: number): Promise<void> {
-    const wanted = this.#options.connections ?? Math.ceil(streams / this.#expected)
-    this.#toWarm = this.#isClosed || this.#isFailing ? 0 : Math.max(0, wanted - this.#usable.size - this.#opening)
+  /** What a stream counts as whose time is up while it waits. */
+  get hindrance(): Hindrance {
+    if (this.failure !== null) return this.failure
+    if (this.#expected === 0) return { kind: 'flow_control', cause: 'H2_NO_STREAMS' }
+    const isGreeted = [...this.#all].some(({ wasOpened, times }) => !wasOpened && times !== null)
+    return { kind: 'connect_timeout', cause: isGreeted ? 'H2_NO_SETTINGS' : null }
+  }
+
+  /** Opens connections ahead: for so many streams at once, or so many. Never rejects; one failure ends it. */
+  warm(streams: number, connections = this.#options.connections): Promise<void> {
+    const wanted = connections ?? Math.ceil(streams / Math.max(1, this.#expected))
+    this.#toWarm = this.#isClosed || this.failure !== null ? 0 : Math.max(0, wanted - this.#usable.size - this.#opening)
     this.#openMore()
     return this.#opening === 0 ? Promise.resolve() : new Promise((resolve) => this.#warmed.push(resolve))
   }
@@ -154,7 +170,7 @@ export class Http2Pool implements ConnectionOwner, TurnWork {
   }
 
   #lacks(): boolean {
-    if (this.#isClosed || this.#opening >= (this.#isFailing ? 1 : FIRST_WINDOW)) return false
+    if (this.#isClosed || this.#opening >= (this.failure === null ? FIRST_WINDOW : 1)) return false
     const { connections } = this.#options
     if (connections !== undefined) {
       const isWanted = this.#toWarm > 0 || this.#waiting > 0 || this.#usable.size > 0
@@ -185,7 +201,7 @@ export class Http2Pool implements ConnectionOwner, TurnWork {
   }
 
   opened(connection: BaseConnection): void {
-    this.#isFailing = false
+    this.failure = null
     if (this.#waiting === 0) connection.times = null
     this.#usable.add(connection)
     this.changed(connection)
@@ -224,7 +240,9 @@ export class Http2Pool implements ConnectionOwner, TurnWork {
     this.#roomy.delete(connection)
     this.#learn(connection)
     if (connection.isProven) this.#backOff.succeeded(ALL)
-    else this.#slowDown()
+    // One that was opened ahead and never needed may well be ended by the server.
+    else if (!connection.wasOpened || connection.lastId > 0 || connection.times !== null)
+      this.#slowDown({ kind, cause })
     // One that ends before its first stream is as good as none: nobody is to wait for the next, and the next.
     const wasRefused = !connection.wasOpened || (connection.lastId < 0 && connection.times !== null)
     if (wasRefused) this.#toWarm = 0
@@ -233,10 +251,15 @@ export class Http2Pool implements ConnectionOwner, TurnWork {
     if (this.#waiting > 0) this.#wake()
   }
 
+  release(link: Link): void {
+    if (this.#options.end === undefined) link.destroy()
+    else this.#options.end(link)
+  }
+
   /** Many at once count as one. */
-  #slowDown(): void {
+  #slowDown(failure: Hindrance): void {
     const now = performance.now()
-    this.#isFailing = true
+    this.failure = failure
     if (now < this.#notBefore) return
     this.#backOff.failed(ALL)
     this.#notBefore = now + this.#backOff.delayOf(ALL)

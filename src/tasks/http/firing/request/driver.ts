@@ -1,4 +1,4 @@
-/** What the http task needs of a driver: `wire`, written for it, or `undici`. */
+/** What the http task needs of a driver: `wire`, written for it, `undici`, or those for HTTP/2. */
 
 import type { Lane, LaneSink, StepPort } from '../../../lane.ts'
 import type { PreparedRequest } from './prepared-request.ts'
@@ -11,7 +11,7 @@ export interface OpenOptions {
   readonly step?: StepPort | undefined
   /** Lanes with the same may use each other's connections; left out for a lane with connections of its own. */
   readonly sharing?: Sharing | undefined
-  /** Time allowed for a request, in milliseconds, where each has its own. For the wire driver only. */
+  /** Time allowed for a request, in milliseconds, where each has its own. Not for undici. */
   readonly timeoutOf?: ((ticket: number) => number) | undefined
 }
 

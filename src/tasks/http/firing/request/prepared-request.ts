@@ -19,13 +19,15 @@ import {
   type HttpDriverName,
   isIdempotent,
   type PhaseTimeouts,
+  type StreamLimits,
+  streamLimits,
 } from '../../language/http-parameters.ts'
 import { ByteTemplate, compileText, HEADER, isHeaderValue, TARGET } from './byte-template.ts'
 import { prepareBody } from './request-body.ts'
 import { type MessageTemplate, type RequestParts, RequestTemplate } from './request-template.ts'
 
 /** Parameters of the task after validation; the shape of `HttpParameters` in `suite/contents/spec.ts`. */
-export interface HttpRequestParameters extends Connection {
+export interface HttpRequestParameters extends Connection, StreamLimits {
   readonly method: string
   readonly url: string
   readonly headers: Readonly<Record<string, string>>
@@ -33,7 +35,7 @@ export interface HttpRequestParameters extends Connection {
   readonly body: SentBody | undefined
   readonly bodyFormat?: BodyFormat
   readonly timeoutMs: number
-  /** Bounded by the whole unless given; for the wire driver only. */
+  /** Bounded by the whole unless given; not for undici. */
   readonly phases?: PhaseTimeouts | undefined
   /** What sends it; `wire` unless given. */
   readonly driver?: HttpDriverName
@@ -45,7 +47,7 @@ export interface HttpRequestParameters extends Connection {
   readonly following?: Following
 }
 
-export interface PreparedRequest extends Route {
+export interface PreparedRequest extends Route, StreamLimits {
   /** See {@link RequestCredentials.strangersContext}. */
   readonly strangersContext?: SecureContext
   readonly timeoutMs: number
@@ -125,6 +127,7 @@ export function prepareRequest(
     phases: parameters.phases ?? { connectMs: timeoutMs, tlsMs: timeoutMs, firstByteMs: timeoutMs },
     pipelining: isIdempotent(method) ? (parameters.pipelining ?? 1) : 1,
     warmConnections: parameters.warmConnections,
+    ...streamLimits(parameters),
     serverName: tls?.serverName ?? serverNameOf(host),
     ...(secureContext === undefined ? {} : { secureContext }),
     ...(strangersContext === undefined ? {} : { strangersContext }),
