@@ -100,10 +100,12 @@ class NodeConnection extends BaseConnection {
     theirs.on('trailers', (...told) => {
       trailers = read(told)
     })
-    theirs.on('data', (octets: Buffer) => {
+    const take = (octets: Buffer): void => {
       stream.bytesReceived += octets.length
       if (holds(takeData(stream, octets.length, false))) stream.listener.data(stream, octets, 0, octets.length)
-    })
+    }
+    // Who listens from the start is told of the body before the header.
+    theirs.once('response', () => theirs.on('data', take))
     theirs.on('end', () => {
       if (theirs.rstCode || stream.status < 0 || (theirs.destroyed && this.#session!.destroyed)) return
       if (holds(takeData(stream, 0, true))) this.finish(stream, trailers)
