@@ -5,7 +5,7 @@
 
 import type { Remark } from '../../base/errors.ts'
 import { LIMITS } from '../../base/limits.ts'
-import { type AnswersOf, answerKeyProblems } from '../../suite/answers/answer-rules.ts'
+import { type AnswersOf, answerKeyProblems, statusProblems } from '../../suite/answers/answer-rules.ts'
 import { codeAsStep, INSTEAD_IN_CODE, unknownTask } from '../../suite/code/code-rules.ts'
 import { authProblems } from '../../suite/contents/auth-rules.ts'
 import { CODE_TASK } from '../../suite/contents/code-spec.ts'
@@ -108,6 +108,9 @@ class JourneyRules {
     }
     const measured = readMeasures(entry.measure, []).measures.map(({ part }) => part)
     this.#problems.push(...answerKeyProblems(entry, answersOf(firing.tasks), path, measured))
+    for (const [name, { hasCodes = false }] of firing.tasks) {
+      if (entry[name] !== undefined) this.#problems.push(...statusProblems(entry, name, hasCodes, path))
+    }
     const inner = { ...firing, auth: [auth, ...firing.auth] }
     this.#problems.push(...firedProblems(entry, inner, path))
     for (const key of LISTS[place]) {

@@ -2,10 +2,11 @@
 
 import type { Problem } from '../../base/errors.ts'
 import type { AnswerPart } from '../contents/journey-spec.ts'
-import type { RawMap } from '../notation/raw.ts'
-import { formatPath, oneOf } from '../notation/show.ts'
+import { isMap, type RawMap } from '../notation/raw.ts'
+import { formatPath, oneOf, show } from '../notation/show.ts'
+import { statusCode } from '../notation/status-codes.ts'
 import { ANSWER_KINDS } from './answer-part.ts'
-import { readExpectations } from './expectations.ts'
+import { readExpectations, STATUS_HINT, statusRange } from './expectations.ts'
 import { readExtractions } from './extractions.ts'
 import { testsOfUntil } from './tries.ts'
 
@@ -72,5 +73,27 @@ function partProblems(
   return [...lacking].map((kind) => {
     const message = `there is no ${kind} in what \`${name}\` is answered`
     return { path: formatPath([...path, key]), message, hint: `there is ${oneOf(offered)}` }
+  })
+}
+
+const CODE_HINT = 'write a code by its name or number, as OK, NOT_FOUND or 5, or a list of them'
+
+/**
+ * Statuses that a step asks for and its task never has: codes of remote calls where it has those of HTTP, and the reverse.
+ *
+ * @param hasCodes as the language of its task says
+ */
+export function statusProblems(entry: RawMap, task: string, hasCodes: boolean, path: Path): Problem[] {
+  const { expect, until, retry } = entry
+  const expected = Array.isArray(expect)
+    ? expect.map((map: unknown, index) => [map, ['expect', index], 'status'] as const)
+    : [[expect, ['expect'], 'status'] as const]
+  const places = [...expected, [until, ['until'], 'status'] as const, [retry, ['retry'], 'on'] as const]
+  return places.flatMap(([map, at, key]) => {
+    const given = (isMap(map) ? [map[key]].flat() : []).filter((one) => statusRange(String(one)) !== undefined)
+    const alien = given.find((one) => (statusCode(String(one)) !== undefined) !== hasCodes)
+    if (alien === undefined) return []
+    const message = `${show(alien)} is not a status of \`${task}\``
+    return [{ path: formatPath([...path, ...at, key]), message, hint: hasCodes ? CODE_HINT : STATUS_HINT }]
   })
 }

@@ -8,14 +8,16 @@ import { issueText, strayKeys } from '../notation/issues.ts'
 import { refuseName } from '../notation/name-leaf.ts'
 import { isMap, type RawMap } from '../notation/raw.ts'
 import { formatPath, show } from '../notation/show.ts'
+import { STATUS_CODES, statusCode } from '../notation/status-codes.ts'
+import { closest } from '../notation/suggest.ts'
 import { formatDuration, parseDuration } from '../notation/units.ts'
 import { slotsOf } from '../templates/template.ts'
 import { namedPart, parseAnswerPart } from './answer-part.ts'
 import { oddTests, readTests, valueTestSchema } from './value-test.ts'
 
-const STATUS_HINT = 'write 200, "2xx", 200-299, or a list of them'
+export const STATUS_HINT = 'write 200, "2xx", 200-299, or a list of them'
 
-const status = z.union([z.int().min(100).max(599), z.string()])
+const status = z.union([z.int().min(0).max(599), z.string()])
 
 const DURATION_HINT = 'write a comparison with a duration, for example "<500ms"'
 const notDuration = (given: unknown): string => `${show(given)} is not a condition of a duration`
@@ -29,8 +31,8 @@ export const answerTests = {
     .meta({
       title: 'Status',
       description:
-        'A status, a class of them, or a list. It takes the place of the rule that 400 and more is a failure.',
-      examples: [200, '2xx', [200, 201]],
+        'A status, a class of them, or a list. It takes the place of the rule that 400 and more is a failure. Of remote calls: a code, by name or number, where all but OK would be one.',
+      examples: [200, '2xx', [200, 201], 'NOT_FOUND'],
     })
     .optional(),
   duration: z
@@ -220,7 +222,12 @@ function readStatus(raw: unknown, path: readonly PropertyKey[]): Draft | Problem
     if (typeof one !== 'number' && typeof one !== 'string') return undefined
     const range = statusRange(String(one))
     if (range === undefined) {
-      return { path: formatPath(path), message: `${show(one)} is not a status`, hint: STATUS_HINT }
+      const meant = closest(String(one), STATUS_CODES)
+      const other = /^[a-z_]+$/i.test(String(one))
+        ? `${STATUS_HINT}; of a remote call a code, as NOT_FOUND`
+        : STATUS_HINT
+      const hint = meant === undefined ? other : `did you mean ${meant}?`
+      return { path: formatPath(path), message: `${show(one)} is not a status`, hint }
     }
     ranges.push(range)
   }
@@ -228,8 +235,10 @@ function readStatus(raw: unknown, path: readonly PropertyKey[]): Draft | Problem
   return { name, part: { kind: 'status' }, test: { kind: 'within', ranges } }
 }
 
-/** The statuses that `503`, `5xx` or `500-504` means; undefined for what means none. */
+/** The statuses that `503`, `5xx`, `500-504` or `NOT_FOUND` means; undefined for what means none. */
 export function statusRange(text: string): readonly [number, number] | undefined {
+  const code = statusCode(text)
+  if (code !== undefined) return [code, code]
   const [, hundred] = /^([1-5])xx$/i.exec(text) ?? []
   if (hundred !== undefined) return [Number(hundred) * 100, Number(hundred) * 100 + 99]
   const [, from, to = from] = /^([1-5]\d\d)(?:\s*-\s*([1-5]\d\d))?$/.exec(text) ?? []

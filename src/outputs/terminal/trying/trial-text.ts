@@ -4,6 +4,7 @@ import { faultText } from '../../../suite/measures/format.ts'
 import { formatMs } from '../../../suite/notation/format.ts'
 import type { TriedCheck, TriedMeasure, TriedPlace, TriedRequest, TriedStep } from '../../../tasks/tried.ts'
 import { truncate, wrap } from '../layout.ts'
+import { statusText } from '../statuses.ts'
 import { printable } from '../style.ts'
 import { indent, type Page } from '../summary/page.ts'
 import { failureText } from './failure-text.ts'
@@ -71,7 +72,9 @@ export class TrialText {
     const time = durationMs === null ? '' : formatMs(durationMs)
     if (answer === null)
       return failure === null && time !== '' ? [`  ${style.dim('<')} ${style.good('done')} in ${time}`] : []
-    const status = (failure === null ? style.good : style.bad)(answer.status < 0 ? 'answered' : String(answer.status))
+    const status = (failure === null ? style.good : style.bad)(
+      answer.status < 0 ? 'answered' : statusText(answer.status),
+    )
     const lines = [`${status} in ${time}`, ...messageLines(this.#inner, answer.headers, answer.body)]
     return lines.map((line) => `  ${style.dim('<')} ${line}`)
   }

@@ -83,7 +83,8 @@ export function concurrencyCurves(series: SeriesDocument, endMs?: number): Serie
 function colouring(): (kind: string) => Colour {
   const taken = new Set<Colour>()
   return (kind) => {
-    const [, digit = ''] = /^(?:http_)?(\d)[\dx]{2}$/.exec(kind) ?? []
+    // 0 is the OK of remote calls.
+    const [, digit = kind === '0' ? '2' : ''] = /^(?:http_)?(\d)[\dx]{2}$/.exec(kind) ?? []
     const colour = [...(STATUS_COLOURS[digit] ?? []), ...SPARE_COLOURS].find((each) => !taken.has(each))!
     taken.add(colour)
     return colour
