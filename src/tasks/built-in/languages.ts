@@ -1,5 +1,6 @@
 /** What suites can say of the tasks that come with the program, by name. Written by `npm run tasks`. */
 
+import { language as grpc } from '../grpc/language/index.ts'
 import { language as http } from '../http/language/index.ts'
 import type { TaskLanguage } from '../language.ts'
 import { language as redis } from '../redis/language/index.ts'
@@ -7,6 +8,7 @@ import { language as script } from '../script/language/index.ts'
 import { language as sql } from '../sql/language/index.ts'
 
 const tasks = {
+  grpc,
   http,
   redis,
   script,

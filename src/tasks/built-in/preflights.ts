@@ -1,11 +1,13 @@
 /** What is asked of targets before a run, and said of them, by the name of the task. Written by `npm run tasks`. */
 
+import { preflight as grpc } from '../grpc/preflight/index.ts'
 import { preflight as http } from '../http/preflight/index.ts'
 import type { TaskPreflight } from '../preflight.ts'
 import { preflight as redis } from '../redis/preflight/index.ts'
 import { preflight as sql } from '../sql/preflight/index.ts'
 
 const tasks = {
+  grpc,
   http,
   redis,
   sql,

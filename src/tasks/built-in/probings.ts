@@ -1,11 +1,13 @@
 /** What looks at targets before a run, by the name of the task. Written by `npm run tasks`. */
 
+import { probing as grpc } from '../grpc/probing/index.ts'
 import { probing as http } from '../http/probing/index.ts'
 import type { TaskProbing } from '../preflight.ts'
 import { probing as redis } from '../redis/probing/index.ts'
 import { probing as sql } from '../sql/probing/index.ts'
 
 const tasks = {
+  grpc,
   http,
   redis,
   sql,

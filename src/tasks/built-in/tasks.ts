@@ -1,12 +1,14 @@
 /** What load threads fire of the tasks that come with the program, by name. Written by `npm run tasks`. */
 
 import type { TaskFiring } from '../firing.ts'
+import { firing as grpc } from '../grpc/firing/index.ts'
 import { firing as http } from '../http/firing/index.ts'
 import { firing as redis } from '../redis/firing/index.ts'
 import { firing as script } from '../script/firing/index.ts'
 import { firing as sql } from '../sql/firing/index.ts'
 
 const tasks = {
+  grpc,
   http,
   redis,
   script,
