@@ -2,6 +2,7 @@
 
 import { language as grpc } from '../grpc/language/index.ts'
 import { language as http } from '../http/language/index.ts'
+import { language as kafka } from '../kafka/language/index.ts'
 import type { TaskLanguage } from '../language.ts'
 import { language as redis } from '../redis/language/index.ts'
 import { language as script } from '../script/language/index.ts'
@@ -10,6 +11,7 @@ import { language as sql } from '../sql/language/index.ts'
 const tasks = {
   grpc,
   http,
+  kafka,
   redis,
   script,
   sql,

@@ -2,6 +2,7 @@
 
 import { preflight as grpc } from '../grpc/preflight/index.ts'
 import { preflight as http } from '../http/preflight/index.ts'
+import { preflight as kafka } from '../kafka/preflight/index.ts'
 import type { TaskPreflight } from '../preflight.ts'
 import { preflight as redis } from '../redis/preflight/index.ts'
 import { preflight as sql } from '../sql/preflight/index.ts'
@@ -9,6 +10,7 @@ import { preflight as sql } from '../sql/preflight/index.ts'
 const tasks = {
   grpc,
   http,
+  kafka,
   redis,
   sql,
 }

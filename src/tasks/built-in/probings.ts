@@ -2,6 +2,7 @@
 
 import { probing as grpc } from '../grpc/probing/index.ts'
 import { probing as http } from '../http/probing/index.ts'
+import { probing as kafka } from '../kafka/probing/index.ts'
 import type { TaskProbing } from '../preflight.ts'
 import { probing as redis } from '../redis/probing/index.ts'
 import { probing as sql } from '../sql/probing/index.ts'
@@ -9,6 +10,7 @@ import { probing as sql } from '../sql/probing/index.ts'
 const tasks = {
   grpc,
   http,
+  kafka,
   redis,
   sql,
 }

@@ -3,6 +3,7 @@
 import type { TaskFiring } from '../firing.ts'
 import { firing as grpc } from '../grpc/firing/index.ts'
 import { firing as http } from '../http/firing/index.ts'
+import { firing as kafka } from '../kafka/firing/index.ts'
 import { firing as redis } from '../redis/firing/index.ts'
 import { firing as script } from '../script/firing/index.ts'
 import { firing as sql } from '../sql/firing/index.ts'
@@ -10,6 +11,7 @@ import { firing as sql } from '../sql/firing/index.ts'
 const tasks = {
   grpc,
   http,
+  kafka,
   redis,
   script,
   sql,
