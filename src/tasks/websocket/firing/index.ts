@@ -1,0 +1,3 @@
+import { firingOf } from '../../common/firing/protocol/firing-of.ts'
+
+export const firing = firingOf('websocket', () => import('./protocol.ts'))

@@ -1,0 +1,3 @@
+import { probingOf } from '../../common/probing/probing-of.ts'
+
+export const probing = probingOf(() => import('../firing/protocol.ts'))

@@ -1,0 +1,5 @@
+module websocket-server
+
+go 1.26
+
+require github.com/coder/websocket v1.8.16
