@@ -25,6 +25,8 @@ export function derText(base64: string): string {
 export type CredentialLog = (level: 'info' | 'warn', message: string) => void
 
 export interface CredentialSource {
+  /** When what is asked for at its beginning is given up, by `performance.now()`: for those who ask others by themselves. */
+  readonly answerBy?: number
   /**
    * The value behind a reference.
    *

@@ -19,6 +19,7 @@ const ANSWER_MS = 4000
 const MOST_BYTES = 64 * 1024
 
 export class Keeper implements CredentialSource {
+  readonly answerBy: number
   readonly #redaction = new Redaction()
   readonly #kept = new Map<string, Promise<unknown>>()
   readonly #closed = new AbortController()
@@ -30,6 +31,7 @@ export class Keeper implements CredentialSource {
   constructor(log: CredentialLog = () => {}, answerMs = ANSWER_MS) {
     this.#log = log
     this.#answerMs = answerMs
+    this.answerBy = performance.now() + answerMs
   }
 
   resolve(reference: string, { mostBytes = MOST_BYTES }: ValueLimits = {}): Promise<string> {

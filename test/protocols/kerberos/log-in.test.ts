@@ -1,11 +1,14 @@
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
+import { createSocket } from 'node:dgram'
 import { once } from 'node:events'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { Worker } from 'node:worker_threads'
+import { Keeper } from '../../../src/credentials/keeper.ts'
 import { logIn } from '../../../src/tasks/common/firing/kerberos/log-in.ts'
+import { tryKerberos } from '../../../src/tasks/common/firing/protocol/try-kerberos.ts'
 import type { KerberosLogin } from '../../../src/tasks/sdk.ts'
 import { needs, Servers } from '../support/servers.ts'
 import { KDC_PROGRAMS, Kdc, REALM } from './kdc.ts'
@@ -133,6 +136,15 @@ describe('logging in by Kerberos', () => {
     assert.equal(await failure((text) => `${text}[broken`), 'KRB_CONFIG')
     await kdc.pause()
     assert.equal(await failureOf(ALICE).finally(() => kdc.resume()), 'KRB_NO_KDC')
+  })
+
+  it('names a silent KDC before the checks are over', async () => {
+    await kdc.pause()
+    const silent = createSocket('udp4').bind(kdc.port, '127.0.0.1')
+    await once(silent, 'listening')
+    const auth = { path: 'auth', mtls: null, sent: { scheme: 'kerberos', keytab: kdc.keytab('robot') } } as const
+    const tried = tryKerberos(auth, new Keeper(() => {}, 300)).finally(() => silent.close())
+    await assert.rejects(tried, { message: /^auth.kerberos: no KDC of the realm answers/ }).finally(() => kdc.resume())
   })
 
   it('tells of a wrong clock, where the library cannot make up for it', async function () {

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Cluster } from '../../../examples/support/cluster.ts'
+import { logIn } from '../../../src/tasks/common/firing/kerberos/log-in.ts'
 import { PROGRAM } from '../../support/program.ts'
 import { playExample } from '../support/mesh.ts'
 import { Servers } from '../support/servers.ts'
@@ -87,6 +88,21 @@ describe('http with Kerberos, against Apache', () => {
     assert.deepEqual(await logged(2), { '200 alice /echo': 1, '401 - /echo': 1 })
   })
 
+  it('completes a conversation in the mechanism of Kerberos itself', async () => {
+    const client = await logIn({ keytab: kdc.keytab('robot') })
+    const context = client.begin('HTTP@localhost')
+    const authorization = `Negotiate ${Buffer.from((await context.step()).token).toString('base64')}`
+    const { headers } = await fetch(`${apache.url}/index.html`, { method: 'HEAD', headers: { authorization } })
+    const { isComplete } = await context.step(Buffer.from(headers.get('www-authenticate')!.split(' ')[1]!, 'base64'))
+    assert.ok(isComplete)
+    const signed = Buffer.from(await context.wrap(Buffer.from('hello')))
+    // RFC 4121, section 4.2.6.2.
+    assert.deepEqual([signed.readUInt16BE(), signed.includes('hello')], [0x0504, true])
+    await assert.rejects(context.unwrap(signed), { code: 'KRB_BAD_ANSWER' })
+    await client.close()
+    assert.deepEqual(await logged(1), { '200 robot /index.html': 1 })
+  })
+
   it('has a new token after a redirect, and none for another origin', async () => {
     await fired({ url: '/near', redirects: 1 }, ALICE)
     const [{ headers } = assert.fail()] = await fired({ url: '/far', redirects: 1, hosts: [apache.otherUrl] }, ALICE)
@@ -154,6 +170,20 @@ describe('http with Kerberos, against Apache', () => {
       (stdout + stderr).replace(/\s+/g, ' '),
       /the KDC refuses the password .*check what `password` refers to/,
     )
+    assert.equal(
+      kdc
+        .log()
+        .slice(before - 1)
+        .filter((line) => line.includes('PREAUTH_FAILED')).length,
+      1,
+    )
+  })
+
+  it('tries it once without pre-flight too, whatever the number of threads', async () => {
+    const before = kdc.log().length
+    const suite = suiteOf(ALICE, { load: { users: 3, iterations: 3 }, http: { url: '/index.html' } })
+    const { code } = await command(['run', '--workers', '3'], 'suite.json', suite, { ALICE_PASSWORD: 'a wrong secret' })
+    assert.equal(code, 107)
     assert.equal(
       kdc
         .log()

@@ -4,7 +4,6 @@ import { VajraError } from '../../../../base/errors.ts'
 import { at, type CredentialSource, resolveText } from '../../../../credentials/credential-source.ts'
 import type { Auth } from '../../../../suite/contents/auth-spec.ts'
 import type { KerberosClient, TaskSurroundings } from '../../../sdk.ts'
-import { Surroundings } from '../surroundings.ts'
 import { KerberosError } from './kerberos-error.ts'
 
 export interface Kerberos {
@@ -50,25 +49,5 @@ export async function inSetup<T>(auth: Auth, promise: Promise<T>): Promise<T> {
   } catch (cause) {
     if (!(cause instanceof KerberosError)) throw cause
     throw new VajraError('TASK_SETUP_FAILED', `${auth.path}.kerberos: ${cause.seen}`, { hint: cause.hint, cause })
-  }
-}
-
-/**
- * Logs in for a moment, before a run.
- *
- * @throws VajraError `TASK_SETUP_FAILED`
- */
-export async function tryKerberos<T>(
-  auth: Auth | undefined,
-  credentials: CredentialSource,
-  use?: (kerberos: Kerberos) => Promise<T>,
-): Promise<T | undefined> {
-  const surroundings = new Surroundings('kerberos', credentials)
-  // One that fails is not left, and so is not tried again for another step: a KDC counts wrong passwords.
-  const kerberos = await kerberosOf(auth, { ...surroundings.offers(), credentials })
-  try {
-    return auth && kerberos && use && (await inSetup(auth, use(kerberos)))
-  } finally {
-    await surroundings.leave()
   }
 }

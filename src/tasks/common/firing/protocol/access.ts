@@ -68,5 +68,5 @@ export async function tryAccess(endpoint: Endpoint, credentials: CredentialSourc
   await resolveAccess(endpoint, { credentials })
   await Promise.all([...referencesIn(endpoint)].map((reference) => credentials.resolve(reference)))
   if (endpoint.auth?.sent?.scheme !== 'kerberos') return
-  await (await import('../kerberos/kerberos-of.ts')).tryKerberos(endpoint.auth, credentials)
+  await (await import('./try-kerberos.ts')).tryKerberos(endpoint.auth, credentials)
 }

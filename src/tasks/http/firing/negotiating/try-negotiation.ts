@@ -12,7 +12,7 @@ export async function tryNegotiation(
   credentials: CredentialSource,
 ): Promise<{ readonly authorization?: string }> {
   if (parameters.auth?.sent?.scheme !== 'kerberos') return {}
-  const { tryKerberos } = await import('../../../common/firing/kerberos/kerberos-of.ts')
+  const { tryKerberos } = await import('../../../common/firing/protocol/try-kerberos.ts')
   const token = await tryKerberos(parameters.auth, credentials, (kerberos) => tokenFor(kerberos, parameters))
   return token === undefined ? {} : { authorization: `Negotiate ${token}` }
 }
