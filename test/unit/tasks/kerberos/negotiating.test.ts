@@ -19,7 +19,8 @@ describe('requests with tokens of Kerberos', () => {
     const sent: string[] = []
     const outcomes: Outcome[] = []
     const stock = new TokenStock(() => asked[asked.push(Promise.withResolvers()) - 1]!.promise)
-    const driver = {
+    const driver: HttpDriver = {
+      ...{ prepare: async () => {}, rehearse: async () => {} },
       open: (request, sink, { step }) => ({
         fire(ticket) {
           const { message } = request.template.fillMessage(step!.valuesOf(ticket), null) as FilledMessage
@@ -29,7 +30,7 @@ describe('requests with tokens of Kerberos', () => {
         cut: () => assert.fail('the driver does not have it'),
         close: async () => {},
       }),
-    } as HttpDriver
+    }
     const parameters = { method: 'GET', url: 'http://shop.example/', headers: {}, body: undefined, timeoutMs }
     const request = prepareRequest(parameters, NO_VALUES, { headers: { authorization: MARK } })
     const settled = (_: number, outcome: Readonly<Outcome>) => outcomes.push(Object.assign(new Outcome(), outcome))

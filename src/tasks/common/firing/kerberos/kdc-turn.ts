@@ -55,7 +55,9 @@ export async function unlessRefused<T>({ principal, password }: KerberosLogin, a
   const { locks } = threads
   if (password === undefined || locks === undefined) return ask()
   const name = `vajra-mesh refused ${hash('sha256', JSON.stringify([principal, password]))}`
-  if ((await locks.query()).held.some((lock) => lock.name === name)) throw new KerberosError('KRB_PASSWORD', principal)
+  // `query` would show the locks of this thread only.
+  if (await locks.request(name, { ifAvailable: true }, (lock) => lock === null))
+    throw new KerberosError('KRB_PASSWORD', principal)
   try {
     return await ask()
   } catch (thrown) {
