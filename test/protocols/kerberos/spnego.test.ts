@@ -71,11 +71,17 @@ describe('http with Kerberos, against Apache', () => {
     assert.deepEqual(await logged(4), { '200 robot /index.html': 2, '200 alice /index.html': 2 })
   })
 
-  for (const way of [{ driver: 'wire' }, { driver: 'undici' }, { pipelining: 4 }]) {
+  for (const way of [
+    { driver: 'wire' },
+    { driver: 'undici' },
+    { pipelining: 4 },
+    { version: 2 },
+    { version: 2, driver: 'node' },
+  ]) {
     it(`gives each request a token of its own: ${JSON.stringify(way)}`, async () => {
       const all = await fired({ url: '/index.html', ...way }, ALICE, 20)
       assert.deepEqual(new Set(all.map(({ kind }) => kind)), new Set([null]))
-      assert.ok(all.every(({ bytesSent }) => bytesSent > 800))
+      assert.ok(all.every(({ bytesSent }) => bytesSent > 600))
       assert.deepEqual(await logged(20), { '200 alice /index.html': 20 })
     })
   }
