@@ -99,8 +99,13 @@ async function sendSome(request: ProbeRequest, ask: Ask, options: ProbeOptions):
   const { method, timeoutMs, url, following, driver } = request.parameters
   const answers: AnswerSeen[] = []
   let failure: Failed | null = null
-  const prepared = await deadline.within(prepare(request), deadline.leftMs, () => null)
-  while (prepared !== null && answers.length < repeats && deadline.leftMs > 0) {
+  let prepared: PreparedRequest | null = null
+  while (answers.length < repeats && deadline.leftMs > 0) {
+    // Servers take a token of Kerberos once.
+    if (prepared === null || request.parameters.auth?.sent?.scheme === 'kerberos') {
+      prepared = await deadline.within(prepare(request), deadline.leftMs, () => null)
+    }
+    if (prepared === null) break
     const answer = await inTime(ask(prepared, driver !== 'undici'), deadline)
     if ('code' in answer) {
       failure = answer
