@@ -4,6 +4,7 @@
  */
 
 import { messageOf } from '../../../../base/errors.ts'
+import { loadingNative } from '../../../../system/native-loading.ts'
 import { AT_ONCE, CallQueue } from './call-queue.ts'
 import { KerberosError } from './kerberos-error.ts'
 
@@ -150,6 +151,6 @@ let opened: Promise<Library> | undefined
 
 /** That of this thread. */
 export function systemLibrary(): Promise<Library> {
-  opened ??= openLibrary()
+  opened ??= loadingNative(openLibrary)
   return opened
 }
