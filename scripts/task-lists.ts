@@ -11,6 +11,9 @@ const TASKS = join(import.meta.dirname, '../src/tasks')
 /** The lists themselves, what tasks have in common, and what makes tasks of users' own. */
 const NO_TASKS = ['built-in', 'common', 'own']
 
+/** Messages name it before the others, and take a stray key for one of its own. */
+const FIRST = 'http'
+
 interface Room {
   /** Of the room; its `index.ts` exports something of that name. */
   readonly name: string
@@ -64,7 +67,7 @@ function taskNames(): string[] {
   return readdirSync(TASKS, { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && !NO_TASKS.includes(entry.name))
     .map(({ name }) => name)
-    .sort()
+    .sort((a, b) => Number(b === FIRST) - Number(a === FIRST) || (a < b ? -1 : 1))
 }
 
 /** Laid out as the formatter leaves it, however many there are. */

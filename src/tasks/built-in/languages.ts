@@ -11,9 +11,9 @@ import { language as sql } from '../sql/language/index.ts'
 import { language as websocket } from '../websocket/language/index.ts'
 
 const tasks = {
+  http,
   events,
   grpc,
-  http,
   kafka,
   redis,
   script,

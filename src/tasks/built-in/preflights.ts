@@ -10,9 +10,9 @@ import { preflight as sql } from '../sql/preflight/index.ts'
 import { preflight as websocket } from '../websocket/preflight/index.ts'
 
 const tasks = {
+  http,
   events,
   grpc,
-  http,
   kafka,
   redis,
   sql,

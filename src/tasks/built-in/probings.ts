@@ -10,9 +10,9 @@ import { probing as sql } from '../sql/probing/index.ts'
 import { probing as websocket } from '../websocket/probing/index.ts'
 
 const tasks = {
+  http,
   events,
   grpc,
-  http,
   kafka,
   redis,
   sql,

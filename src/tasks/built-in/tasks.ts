@@ -11,9 +11,9 @@ import { firing as sql } from '../sql/firing/index.ts'
 import { firing as websocket } from '../websocket/firing/index.ts'
 
 const tasks = {
+  http,
   events,
   grpc,
-  http,
   kafka,
   redis,
   script,
