@@ -29,9 +29,9 @@ import { choosePinning, joinTarget } from './support/pinning.ts'
 const CONNECTIONS = 64
 /**
  * V8 compiles what is done once a turn or once a second for as long: that is starting, and no cost of an operation. Tools
- * run for whole seconds, so more than one is left after the span: a tool whose handshakes were slow does not end within it.
+ * run for whole seconds, so nearly one is left after the span: a tool whose handshakes were slow does not end within it.
  */
-const SETTLE_MS = 2600
+const SETTLE_MS = 2100
 const SOURCES = 'bin/vajra.ts'
 
 /** A case whose server is up. */
