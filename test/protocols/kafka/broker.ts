@@ -16,8 +16,8 @@ const JAVA = [
 ]
 const run = promisify(execFile)
 
-/** Of `alice`. */
-export const PASSWORD = 'looking-glass'
+/** Of `alice`: with signs that clients have tripped over. */
+export const PASSWORD = 'looking @_:>$()#glass'
 
 async function fetchJars(): Promise<void> {
   if (existsSync(join(HOME, 'jars'))) return
