@@ -69,7 +69,7 @@ export class SqlStep implements TypedInstance<SqlParameters> {
     } catch (thrown) {
       const isRefusal = thrown instanceof Refusal
       result = isRefusal ? failure(thrown, thrown.kind, { data: { error: thrown.error } }) : connectionFailure(thrown)
-      if (channel.isOpen && (transaction !== undefined || session.isInTransaction)) {
+      if (channel.isOpen && session.isInTransaction) {
         await session.finish('ROLLBACK').catch((reason) => channel.end(reason))
       }
     } finally {

@@ -67,6 +67,7 @@ const REFUSED: readonly (readonly [names: RegExp, hint: string])[] = [
   [/^(host|hostaddr|port|dbname)$/, 'write host, port and database in their places; a Unix socket is `socket: /path`'],
   [/^(socket|socketpath|unixsocket)$/, 'write `socket: /path` beside the URL'],
   [/^(schema|currentschema|searchpath)$/, 'write options=-csearch_path%3DNAME'],
+  [/^(password|passwd|pwd|passfile)$/, 'write `auth: { basic: { username: …, password: env:NAME } }`'],
   [/^pgbouncer$/, 'write `prepared: false` beside the URL'],
 ]
 
