@@ -7,8 +7,8 @@ import type { ProtocolContext } from '../../common/firing/protocol/protocol.ts'
 import type { ConnectTimes } from '../../sdk.ts'
 import { settingsOf } from '../language/database-url.ts'
 import type { SqlParameters } from '../language/sql-parameters.ts'
-import { Channel, closed, type Place } from './channel.ts'
-import type { Login, OpenSession, Session } from './session.ts'
+import { Channel, closed, type Place } from './sessions/channel.ts'
+import type { Login, OpenSession, Session } from './sessions/session.ts'
 
 /** A step with a short timeout gives up by itself; the connection that it has asked for may serve another. */
 const LEAST_CONNECT_MS = 10_000

@@ -1,9 +1,9 @@
 /** Connections that executions take in turns. Each is opened when somebody needs it, and not again until somebody does. */
 
 import type { TaskExecution } from '../../sdk.ts'
-import { closed } from './channel.ts'
 import type { Database, Opened } from './database.ts'
-import type { Session } from './session.ts'
+import { closed } from './sessions/channel.ts'
+import type { Session } from './sessions/session.ts'
 
 type Asking = Pick<TaskExecution, 'user' | 'waiting' | 'connected' | 'onAbort' | 'keep' | 'kept'>
 type Source = Pick<Database, 'open' | 'gate'>

@@ -7,9 +7,9 @@ import type { SqlParameters } from '../language/sql-parameters.ts'
 import { sentText } from '../language/statement-text.ts'
 import { Database } from './database.ts'
 import { Pool, type Pools, UserPools } from './pool.ts'
-import { Results } from './results.ts'
 import { sentValues } from './sent-values.ts'
-import { Refusal, type Session } from './session.ts'
+import { Results } from './sessions/results.ts'
+import { Refusal, type Session } from './sessions/session.ts'
 
 /** By statement. */
 type Values = readonly (readonly unknown[])[]

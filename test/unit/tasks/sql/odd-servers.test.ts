@@ -144,10 +144,10 @@ describe('sql against odd servers', () => {
     assert.equal((await (await open('postgres', {}, '?sslmode=no-verify')).fire()).kind, 'protocol')
   })
 
-  it('postgres: is not kept by a list without an end, nor let in by a server that skips its proof', async () => {
+  it('postgres: is not kept by an error without an end, nor let in by a server that skips its proof', async () => {
     process.env.SQL_TEST_ANY = 'any password'
     const login = { user: undefined, auth: { basic: { username: 'shop', password: 'env:SQL_TEST_ANY' } } }
-    for (const talk of [[message('R', '\0\0\0\nSCRAM')], [message('R', '\0\0\0\nSCRAM-SHA-256\0\0'), WELCOME]]) {
+    for (const talk of [[message('E', 'Ma')], [message('R', '\0\0\0\nSCRAM-SHA-256\0\0'), WELCOME]]) {
       serve = talking([Buffer.alloc(0), ...talk], false)
       assert.equal((await (await open('postgres', login)).fire()).kind, 'protocol')
     }

@@ -3,8 +3,8 @@
 import { EventEmitter } from 'node:events'
 import type * as Mysql from 'mysql2'
 import { Failure } from '../../../common/firing/protocol/failures.ts'
-import { type Channel, garbled } from '../channel.ts'
-import { type Login, Refusal } from '../session.ts'
+import { type Channel, garbled } from '../sessions/channel.ts'
+import { type Login, Refusal } from '../sessions/session.ts'
 
 export type Library = Pick<typeof Mysql, 'createConnection' | 'TypedParameter'>
 /** `serverStatus` has the flags of the last answer that was no error. */

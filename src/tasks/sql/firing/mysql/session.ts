@@ -3,9 +3,9 @@
 import type { EventEmitter } from 'node:events'
 import { optionalPackage } from '../../../common/firing/protocol/optional-package.ts'
 import type { Transaction } from '../../language/sql-parameters.ts'
-import type { Channel } from '../channel.ts'
-import type { Results } from '../results.ts'
-import { type Login, type OpenSession, Refusal, type Session } from '../session.ts'
+import type { Channel } from '../sessions/channel.ts'
+import type { Results } from '../sessions/results.ts'
+import { type Login, type OpenSession, Refusal, type Session } from '../sessions/session.ts'
 import { type Client, failureOf, type Library, logIn } from './client.ts'
 import { type Field, rowOf } from './rows.ts'
 

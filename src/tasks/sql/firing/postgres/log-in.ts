@@ -8,8 +8,8 @@ import type { Duplex } from 'node:stream'
 import pg from 'pg'
 import { Failure } from '../../../common/firing/protocol/failures.ts'
 import type { KerberosContext } from '../../../sdk.ts'
-import { type Channel, garbled } from '../channel.ts'
-import { type Login, Refusal } from '../session.ts'
+import { type Channel, garbled } from '../sessions/channel.ts'
+import { type Login, Refusal } from '../sessions/session.ts'
 import { errorOf, framed, MessageReader, type MessageSink } from './messages.ts'
 
 const SSL_REQUEST = Buffer.from('0000000804d2162f', 'hex')
@@ -146,8 +146,6 @@ export class Handshake implements MessageSink {
 
   #showToClient(asked: number, body: Buffer): void {
     if (this.#login.password === undefined) throw new Failure('auth', 'SQL_WANTS_PASSWORD')
-    // It looks for the end of the list of mechanisms without a bound.
-    if (asked === SASL && body.readUInt16BE(body.length - 2) !== 0) throw garbled()
     if (asked === SASL) this.#scram = 'begun'
     // A wrong proof ends the channel.
     if (asked === SASL_FINAL) this.#scram = 'proven'

@@ -1,6 +1,6 @@
 /** Cuts what a server of PostgreSQL sends into messages: a letter, a length, a body. Bodies that nobody wants are not kept. */
 
-import { garbled } from '../channel.ts'
+import { garbled } from '../sessions/channel.ts'
 
 const HEAD = 5
 /** Of a message that is kept. An error may quote a long value. */

@@ -1,6 +1,6 @@
 /** Rows of PostgreSQL, which come as texts, as JSON. */
 
-import { garbled } from '../channel.ts'
+import { garbled } from '../sessions/channel.ts'
 
 export interface Column {
   /** Its name as JSON, with the colon. */

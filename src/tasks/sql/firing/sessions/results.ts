@@ -1,6 +1,6 @@
 /** What the statements of one execution give, as JSON. It is written as text, so that numbers keep all their digits. */
 
-import { LIMITS } from '../../../base/limits.ts'
+import { LIMITS } from '../../../../base/limits.ts'
 
 /** Of all rows. The rest of an answer is for what stands around them: 128 bytes for each of 1,000 statements. */
 const ROOM = LIMITS.answerBytes - 128 * 1024

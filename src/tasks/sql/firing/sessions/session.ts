@@ -1,10 +1,10 @@
 /** What both databases are to the rest of the task. */
 
 import type { ConnectionOptions } from 'node:tls'
-import { Failure } from '../../common/firing/protocol/failures.ts'
-import type { KerberosClient } from '../../sdk.ts'
-import { conditionOf } from '../language/conditions.ts'
-import type { Transaction } from '../language/sql-parameters.ts'
+import { Failure } from '../../../common/firing/protocol/failures.ts'
+import type { KerberosClient } from '../../../sdk.ts'
+import { conditionOf } from '../../language/conditions.ts'
+import type { Transaction } from '../../language/sql-parameters.ts'
 import type { Channel } from './channel.ts'
 import type { Results } from './results.ts'
 

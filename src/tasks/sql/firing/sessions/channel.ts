@@ -2,10 +2,10 @@
 
 import { connect, type Socket } from 'node:net'
 import type { ConnectionOptions, PeerCertificate, TLSSocket } from 'node:tls'
-import { addressPatience } from '../../../system/address-patience.ts'
-import { names } from '../../common/firing/connecting/names.ts'
-import { Failure } from '../../common/firing/protocol/failures.ts'
-import type { ConnectTimes } from '../../sdk.ts'
+import { addressPatience } from '../../../../system/address-patience.ts'
+import { names } from '../../../common/firing/connecting/names.ts'
+import { Failure } from '../../../common/firing/protocol/failures.ts'
+import type { ConnectTimes } from '../../../sdk.ts'
 
 export type Place = { readonly host: string; readonly port: number } | { readonly path: string }
 
