@@ -1,4 +1,5 @@
-# MySQL or MariaDB: an order is placed, paid in a transaction, and read back. It makes two tables, and drops them.
+# MySQL or MariaDB: an order is placed, paid in a transaction, and read back, beside users who browse.
+# It makes two tables, and drops them.
 #   DB_PASSWORD=… vajra run examples/protocols/mysql.yaml -e DB=mysql://127.0.0.1:3306/shop
 name: mysql
 auth: { basic: { username: shop, password: "env:DB_PASSWORD" } }
@@ -26,7 +27,11 @@ scenarios:
       - name: read back
         sql: { <<: *db, query: "SELECT buyer, state FROM demo_orders WHERE id = ?", parameters: ["{{order}}"] }
         expect: { json: { "$.rows[0].buyer": "buyer {{iteration}}", "$.rows[0].state": paid } }
+  - name: browsers
+    load: { users: 6, duration: 3s, thinkTime: 20ms }
+    sql: { <<: *db, pool: user, query: "SELECT * FROM demo_orders ORDER BY id DESC LIMIT ?", parameters: [20] }
 teardown:
   - sql: { <<: *db, query: "DROP TABLE demo_orders, demo_payments" }
 thresholds:
   failed: ["rate==0"]
+  "measure:sql_rows": ["max<=20"]

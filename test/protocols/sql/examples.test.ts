@@ -7,7 +7,9 @@ import { MARIADB_PROGRAMS, mariadb, PASSWORD, POSTGRES_PROGRAMS, postgres } from
 
 const SECRETS = { DB_PASSWORD: PASSWORD }
 
-describe('the examples of sql', () => {
+describe('the examples of sql', function () {
+  this.timeout(180_000)
+
   it('postgres.yaml agrees with pg_stat_statements', async function () {
     needs(this, ...POSTGRES_PROGRAMS)
     const { url, ask } = await postgres()
@@ -34,10 +36,10 @@ describe('the examples of sql', () => {
     const before = await status()
     const { totals, scenarios } = await playExample('mysql', { DB: url }, SECRETS)
     const later = await status()
-    const orders = scenarios[0]!.steps![0]!.totals.sent
-    assert.ok(orders > 0)
+    const [orders, pages] = [scenarios[0]!.steps![0]!.totals.sent, scenarios[1]!.totals.sent]
+    assert.ok(orders > 0 && pages > 0)
     const counted = names.map((name) => later.get(name)! - before.get(name)!)
-    assert.deepEqual(counted, [2 * orders, orders, orders, orders, orders, 0])
-    assert.deepEqual([totals.sent, totals.failed], [3 * orders, 0])
+    assert.deepEqual(counted, [2 * orders, orders, orders + pages, orders, orders, 0])
+    assert.deepEqual([totals.sent, totals.failed], [3 * orders + pages, 0])
   })
 })

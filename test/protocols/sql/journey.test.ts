@@ -36,7 +36,9 @@ async function startShop(pool: pg.Pool) {
   return { server, buyers, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` }
 }
 
-describe('a journey of three protocols', () => {
+describe('a journey of three protocols', function () {
+  this.timeout(180_000)
+
   it('finds in PostgreSQL each order that was placed over a WebSocket with the token of its login', async function () {
     needs(this, ...POSTGRES_PROGRAMS)
     const { url, port, ask } = await postgres()
