@@ -157,6 +157,43 @@ describe('a connection of HTTP/2', () => {
 describe('a pool of HTTP/2', () => {
   afterEach(closeAll)
 
+  it('makes up the window of a connection for the data of streams that were given up', async () => {
+    const server = held()
+    const stream = server.submit()
+    const link = await server.accept()
+    stream.cancel()
+    const megabyte = times(64, frame(h2.DATA, 0, 1, Buffer.alloc(h2.FRAME_BYTES)))
+    for (let count = 0; count < h2.CONNECTION_WINDOW / 2 ** 21; count++)
+      link.events.data(link, megabyte, megabyte.length)
+    await turn()
+    assert.deepEqual(link.sent(h2.WINDOW_UPDATE).at(-1)!.payload, words(h2.CONNECTION_WINDOW / 2))
+  })
+
+  it('leaves a connection on which nothing has come for seconds', async () => {
+    const server = held()
+    const [early, late] = [server.submit(), server.submit()]
+    const link = await server.accept()
+    early.cancel()
+    assert.equal(server.pool.isConnecting, false)
+    const later = performance.now() + 3000
+    performance.now = () => later
+    late.cancel()
+    Reflect.deleteProperty(performance, 'now')
+    assert.deepEqual([link.isDestroyed, server.pool.size], [true, 0])
+  })
+
+  it('goes on with a body through both steps of a graceful shutdown', async () => {
+    const server = held()
+    const stream = server.submit((one) => one.send(HEAD, false))
+    const link = await server.accept()
+    link.send(goAway(h2.HIGHEST), PING)
+    stream.write(Buffer.from('rest'), true)
+    await turn()
+    assert.deepEqual([link.sent(h2.PING).length, link.sent(h2.DATA).length], [1, 1])
+    link.send(goAway(1), ok(1))
+    assert.deepEqual([server.told, link.isDestroyed], [['0 head 200', '0 ended'], true])
+  })
+
   it('writes all streams of a turn at once', async () => {
     const server = held()
     server.submit()

@@ -114,8 +114,10 @@ for (const driver of ['wire', 'node']) {
 
     it('takes an answer that comes before the request is out', async () => {
       const greeting = f.settings([h2.INITIAL_WINDOW_SIZE, 0])
-      await open((id) => [f.lastHead(id, ':status', '413'), f.reset(id, 0)], { method: 'PUT', body: 'abc' }, greeting)
-      assert.equal(ending(await steps.fire()), 'http_4xx')
+      // Not every server resets the stream then.
+      const early = (id: number) => [f.lastHead(id, ':status', '413'), ...(id === 1 ? [f.reset(id, 0)] : [])]
+      await open(early, { method: 'PUT', body: 'abc' }, greeting)
+      assert.deepEqual((await fireAll(2)).map(ending), ['http_4xx', 'http_4xx'])
     })
 
     it('gives up at the time for the first byte', async () => {

@@ -77,7 +77,7 @@ export class Http2Pool implements ConnectionOwner, TurnWork {
     this.#route = route
     this.#open = open
     this.#options = options
-    this.#streams = this.#expected = options.streams ?? DEFAULT_STREAMS
+    this.#streams = this.#expected = Math.min(options.streams ?? DEFAULT_STREAMS, options.lifetime ?? HIGHEST)
     this.#backOff = new BackOff(Number.POSITIVE_INFINITY)
   }
 

@@ -5,18 +5,31 @@ export interface TurnWork {
 }
 
 const due: TurnWork[] = []
+/** Somebody will end the turn. */
+let isSeenTo = false
 
 /** What is asked for meanwhile is done in the same go. */
 export function atEndOfTurn(work: TurnWork): void {
-  if (due.push(work) === 1) setImmediate(endTurn)
+  due.push(work)
+  if (beginTurn()) setImmediate(endTurn)
 }
 
-function endTurn(): void {
-  let done = 0
+/**
+ * For who knows when all has been read, and so saves the way through the event loop.
+ *
+ * @returns whether the caller has to call {@link endTurn}
+ */
+export function beginTurn(): boolean {
+  if (isSeenTo) return false
+  isSeenTo = true
+  return true
+}
+
+export function endTurn(): void {
   try {
-    while (done < due.length) due[done++]!.endOfTurn()
+    while (due.length > 0) due.shift()!.endOfTurn()
   } finally {
-    due.splice(0, done)
-    if (due.length > 0) setImmediate(endTurn)
+    isSeenTo = due.length > 0
+    if (isSeenTo) setImmediate(endTurn)
   }
 }

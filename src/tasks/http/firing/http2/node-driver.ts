@@ -17,6 +17,9 @@ import { Http2Lane } from './http2-lane.ts'
 /** Turns of the event loop that the library has to tell of what has come before a link has ended. */
 const LAST_TURNS = 8
 
+/** With so many octets that have not gone to the kernel, the library is made to wait. */
+const FULL_BYTES = 1024 * 1024
+
 /** Node.js gives the fields as they came, whatever its types say. */
 const rawIn = (told: unknown[]): string[] => told[2] as string[]
 
@@ -26,8 +29,10 @@ class NodeConnection extends BaseConnection {
   readonly #wire = new Duplex({
     read() {},
     writev: (pieces, done) => {
-      this.link?.write(Buffer.concat(pieces.map(({ chunk }) => chunk)))
-      done()
+      const { link } = this
+      link?.write(Buffer.concat(pieces.map(({ chunk }) => chunk)))
+      if (link?.drained !== undefined && (link.backlog ?? 0) > FULL_BYTES) void link.drained().then(() => done())
+      else done()
     },
   })
   #session: ClientHttp2Session | undefined
