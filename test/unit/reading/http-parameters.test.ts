@@ -28,13 +28,19 @@ const GIVEN: Readonly<Record<string, unknown>> = {
   timeout: '5s',
   redirects: 2,
   hosts: ['https://login.example'],
+  version: 2,
+  streams: 5,
+  requestsPerConnection: 1000,
   driver: 'undici',
   pipelining: 2,
   warmConnections: 3,
 }
 
 /** Those that show before the request is prepared, or after it. */
-const ELSEWHERE = ['auth', 'redirects', 'hosts', 'driver']
+const ELSEWHERE = ['auth', 'redirects', 'hosts', 'version', 'driver']
+
+/** What a key needs beside it. */
+const BESIDE: Readonly<Record<string, object>> = { streams: { version: 2 }, requestsPerConnection: { version: 2 } }
 
 describe('the parameters of a request', () => {
   const schema = JSON.parse(readFileSync(new URL('../../../schema/suite.schema.json', import.meta.url), 'utf8'))
@@ -57,14 +63,17 @@ describe('the parameters of a request', () => {
   }
 
   for (const name of known) {
+    const without = BESIDE[name] ?? {}
+    const given = { ...without, [name]: GIVEN[name] }
+
     it(`have the ${name} that a suite gives`, () => {
       assert.ok(name in GIVEN, 'give one here')
-      assert.notDeepEqual(read({ [name]: GIVEN[name] }).parameters, read({}).parameters)
+      assert.notDeepEqual(read(given).parameters, read(without).parameters)
     })
 
     it(`are sent with the ${name}, and the files that it names`, async () => {
-      const { source, files } = read({ [name]: GIVEN[name] })
-      const isSame = isDeepStrictEqual(prepared({ [name]: GIVEN[name] }), prepared({}))
+      const { source, files } = read(given)
+      const isSame = isDeepStrictEqual(prepared(given), prepared(without))
       assert.equal(isSame, ELSEWHERE.includes(name))
       // Nothing is there: whoever looks for a file says so.
       const sending = withDataFiles(source, '/nowhere/suite.json')
