@@ -105,11 +105,11 @@ class SocketLink implements Link {
   }
 
   get backlog(): number {
-    return this.socket.writableLength
+    return this.#writer?.backlog ?? this.socket.writableLength
   }
 
   drained(): Promise<void> {
-    return new Promise((resolve) => this.socket.write('', () => resolve()))
+    return this.#writer?.drained() ?? new Promise((resolve) => this.socket.write('', () => resolve()))
   }
 
   handTo(events: LinkEvents): void {

@@ -83,6 +83,9 @@ export class HandleWriter {
   #isWriting = false
   /** What was written meanwhile. */
   #waiting: Uint8Array[] | null = null
+  /** Octets of the write that has not ended, and of those that wait for it. */
+  backlog = 0
+  #drained: PromiseWithResolvers<void> | null = null
 
   private constructor(socket: Socket) {
     this.#socket = socket
@@ -100,9 +103,17 @@ export class HandleWriter {
     return !this.#isWriting
   }
 
+  /** Resolves once all has gone to the kernel, or never will. */
+  async drained(): Promise<void> {
+    if (!this.#isWriting) return
+    this.#drained ??= Promise.withResolvers()
+    await this.#drained.promise
+  }
+
   /** A failure destroys the socket with it, as that of a stream's write does. @param message must not change any more */
   write(message: Uint8Array | string): void {
     if (this.#isWriting) {
+      this.backlog += message.length
       this.#waiting ??= []
       this.#waiting.push(typeof message === 'string' ? Buffer.from(message, 'latin1') : message)
       return
@@ -118,8 +129,10 @@ export class HandleWriter {
     const status =
       typeof message === 'string' ? handle.writeLatin1String(request, message) : handle.writeBuffer(request, message)
     if (status !== 0) this.#written(request, status)
-    else if (BINDING!.streamBaseState[BINDING!.kLastWriteWasAsync] !== 0) request.buffer = message
-    else {
+    else if (BINDING!.streamBaseState[BINDING!.kLastWriteWasAsync] !== 0) {
+      request.buffer = message
+      if (this.#isWriting) this.backlog += message.length
+    } else {
       this.#isWriting = false
       request.writer = null
       spare = request
@@ -142,8 +155,12 @@ export class HandleWriter {
     const waiting = this.#waiting
     this.#isWriting = false
     this.#waiting = null
+    this.backlog = 0
     if (status < 0) this.#socket.destroy(writeError(status, request.error))
     else if (waiting !== null) this.write(waiting.length === 1 ? waiting[0]! : Buffer.concat(waiting))
+    if (this.#isWriting) return
+    this.#drained?.resolve()
+    this.#drained = null
   }
 }
 
