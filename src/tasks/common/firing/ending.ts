@@ -57,11 +57,12 @@ function succeeded(given: unknown): Ending {
   outcome.status = status
   const headers: Record<string, string> = {}
   const fields: string[] = []
-  for (const [name, value] of Object.entries(named)) {
+  for (const name of Object.keys(named)) {
+    const value = named[name]
     if (value === undefined) continue
-    const values = [value].flat().map(String)
-    headers[name.toLowerCase()] = values.join(', ')
-    for (const one of values) fields.push(name, one)
+    if (Array.isArray(value)) for (const one of value) fields.push(name, String(one))
+    else fields.push(name, String(value))
+    headers[name.toLowerCase()] = Array.isArray(value) ? value.map(String).join(', ') : String(value)
   }
   return { outcome, headers, fields, data }
 }

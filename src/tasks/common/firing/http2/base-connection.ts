@@ -16,6 +16,9 @@ import type { Carrier, Http2Stream } from './stream.ts'
 /** Cause where TLS has agreed on another protocol, or on none. */
 export const NOT_AGREED = 'H2_NOT_AGREED'
 
+/** The map of streams is made anew after so many of their numbers. */
+const RENEWED_IDS = 1024
+
 export interface Http2Route extends Pick<Route, 'origin' | 'proxy'> {
   /** In milliseconds. The handshake of TLS and the server's settings have as long as connecting unless it is given. */
   readonly phases: { readonly connectMs: number; readonly tlsMs?: number }
@@ -34,7 +37,7 @@ export interface ConnectionOwner {
 export abstract class BaseConnection implements LinkEvents, Carrier {
   readonly #owner: ConnectionOwner
   readonly #route: Http2Route
-  readonly streams = new Map<number, Http2Stream>()
+  streams = new Map<number, Http2Stream>()
   protected link: Link | null = null
   #gone: Promise<void> | undefined
   #timer: NodeJS.Timeout | undefined
@@ -122,6 +125,8 @@ export abstract class BaseConnection implements LinkEvents, Carrier {
 
   send(stream: Http2Stream, head: RequestHead, isLast: boolean): void {
     this.lastId += 2
+    // A Map's outgrown tables point to the next: from one that has grown old, all streams since would seem to be alive.
+    if (this.lastId % RENEWED_IDS === 1) this.streams = new Map(this.streams)
     stream.id = this.lastId
     this.streams.set(stream.id, stream)
     if (this.silentSince === 0) this.silentSince = performance.now()
