@@ -6,7 +6,7 @@ import { check } from '../suite/notation/issues.ts'
 import { isMap } from '../suite/notation/raw.ts'
 import { formatPath, show } from '../suite/notation/show.ts'
 import type { TaskLanguage } from './language.ts'
-import type { TaskShape } from './task-shape.ts'
+import type { TaskShape } from './plugin.ts'
 
 interface ShapeLanguage extends TaskLanguage {
   readonly shape: TaskShape

@@ -113,6 +113,8 @@ export const TASK_ROOMS = ['language', 'preflight', 'probing', 'firing']
 
 /** Files and folders that may name a task, though they are none of its own. Nobody may import it. */
 export const NAMES_TASK: Readonly<Record<string, readonly string[]>> = {
+  // The text of a statement.
+  sql: ['src/stores/postgres/session.ts'],
   script: [
     // The one place that has the name of the task.
     'src/suite/contents/code-spec.ts',

@@ -20,13 +20,13 @@ import { isKeptName } from '../../tasks/built-in/language-of.ts'
 import { builtinLanguages } from '../../tasks/built-in/languages.ts'
 import type { TaskLanguages } from '../../tasks/language.ts'
 import { languageOfPlugin } from '../../tasks/own/language/index.ts'
+import type { TaskShape } from '../../tasks/plugin.ts'
 import { languageOfShape } from '../../tasks/shape-language.ts'
-import type { TaskShape } from '../../tasks/task-shape.ts'
 import { tasksOfSteps } from './fired-rules.ts'
 import { journeyKeys, taskKeys } from './journey-shape.ts'
 import { scenarioWords, suiteWords } from './other-words.ts'
 
-export type { TaskShape } from '../../tasks/task-shape.ts'
+export type { TaskShape } from '../../tasks/plugin.ts'
 
 /** Keys of scenarios and steps that no task can be named after. */
 export const RESERVED_TASK_NAMES: readonly string[] = Object.freeze([

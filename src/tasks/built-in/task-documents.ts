@@ -1,8 +1,7 @@
 /** Tasks as `vajra tasks` and `GET /v1/tasks` tell of them. */
 
 import { inputJsonSchema } from '../../suite/notation/input-schema.ts'
-import type { Plugin } from '../plugin.ts'
-import type { TaskShape } from '../task-shape.ts'
+import type { Plugin, TaskShape } from '../plugin.ts'
 import { builtinLanguages } from './languages.ts'
 
 interface TaskDocument extends Required<TaskShape> {

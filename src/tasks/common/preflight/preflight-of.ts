@@ -29,7 +29,7 @@ export function preflightOf<Parameters extends Endpoint>(
         const subject = subjectOf(parameters)
         if (subject === null) continue
         const { origin, auth, tls, proxy, socket } = parameters
-        const key = JSON.stringify([origin, auth?.sent, auth?.mtls, tls, proxy, socket, subject])
+        const key = JSON.stringify([origin, auth?.sent, auth?.mtls, { ...tls, path: '' }, proxy?.url, socket, subject])
         if (!targets.has(key)) targets.set(key, { path, parameters })
       }
       return [...targets.values()].slice(0, MOST_TARGETS)
