@@ -84,9 +84,18 @@ describe('the first pages', () => {
 
   it('lead to all others', () => {
     for (const name of [...GUIDES.slice(1), 'docs/cli.md', 'bench/README.md', 'ARCHITECTURE.md', 'CHANGELOG.md']) {
-      assert.ok(read('README.md').includes(`](${name})`), name)
+      const isOfProtocols = name.startsWith('docs/protocols/')
+      assert.ok(
+        isOfProtocols
+          ? read('docs/protocols.md').includes(`](${name.slice(5)})`)
+          : read('README.md').includes(`](${name})`),
+        name,
+      )
     }
-    for (const name of INTERNALS) assert.ok(read('ARCHITECTURE.md').includes(`](${name})`), name)
+    for (const name of INTERNALS) {
+      const isOfProtocols = read('docs/internals/protocols.md').includes(`](${basename(name)}#rooms)`)
+      assert.ok(isOfProtocols || read('ARCHITECTURE.md').includes(`](${name})`), name)
+    }
     for (const name of find('bench/*.md').map((path) => basename(path))) {
       assert.ok(name === 'README.md' || read('bench/README.md').includes(`](${name})`), name)
     }

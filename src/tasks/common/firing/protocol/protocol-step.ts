@@ -50,7 +50,7 @@ export class ProtocolStep<Parameters extends Endpoint> implements FiringInstance
         fill: parameters.varying.size > 0 ? (values) => parameters.fill(values) : undefined,
         shown: (filled) => this.#protocol.shown(filled as unknown as Parameters),
         execute: (execution) => this.#execute(execution),
-        unreadable: (thrown) => failed('answer_too_large', messageOf(thrown)),
+        unreadable: (thrown) => failed('body_too_large', messageOf(thrown)),
         warm: async (executions) => {
           try {
             await this.#instance.warm?.(executions)
