@@ -7,7 +7,8 @@ import { type Apache, needsApache, startApache } from './apache.ts'
 import { Kdc } from './kdc.ts'
 
 const LIFE_SECONDS = 6
-const SKEW_SECONDS = 2
+/** More than a token may have waited in its stock, and less than the five minutes that would hide every expiry. */
+const SKEW_SECONDS = 4
 
 describe('tickets that live for seconds', () => {
   let servers: Servers
