@@ -141,10 +141,11 @@ export class RunWorkers {
   #prepare(runId: RunId, input: (input: Input) => void): void {
     const { pool, node, bootId, slotCount } = this.#parts
     const suite = this.#parts.suiteOf(runId)
-    const prepared = (error: string | null) => {
+    const prepared = (error: string | null, hint?: string) => {
       if (this.#discarded.has(runId)) return pool.discard(runId)
       // Where the run goes on without this node, nobody else tells why.
-      if (error !== null) this.#parts.log('error', `run ${runId}: this node takes no part: ${error}`)
+      if (error !== null)
+        this.#parts.log('error', `run ${runId}: this node takes no part: ${error}${hint ? `; ${hint}` : ''}`)
       input({ kind: 'prepared', runId, error: error === null ? null : error.slice(0, MAX_ERROR) })
     }
     if (suite === undefined) return prepared('the suite is not known on this node')
@@ -155,7 +156,7 @@ export class RunWorkers {
     const onThreads = (whole: PreparedRun) =>
       pool.prepare(whole).then(
         () => prepared(null),
-        (error: unknown) => prepared(messageOf(error)),
+        (error: unknown) => prepared(messageOf(error), error instanceof VajraError ? error.hint : undefined),
       )
     if (suite.data === undefined && suite.attachments === undefined) return void onThreads(run)
     const attempt = Symbol(runId)
