@@ -7,12 +7,17 @@ import { closeSteps, MARIADB_PROGRAMS, mariadb, open, type TestDatabase, until }
 describe('sql, of MariaDB alone', () => {
   let database: TestDatabase
   const status = async (name: string) => Number((await database.ask(`SHOW GLOBAL STATUS LIKE '${name}'`))[0]![1])
+  async function leave(): Promise<void> {
+    await closeSteps()
+    const others = 'SELECT 1 FROM information_schema.processlist WHERE id <> connection_id() AND db IS NOT NULL'
+    await until(async () => (await database.ask(others)).length === 0 && (await status('Prepared_stmt_count')) === 0)
+  }
 
   before(async function () {
     needs(this, ...MARIADB_PROGRAMS)
     database = await mariadb()
   })
-  afterEach(closeSteps)
+  afterEach(leave)
 
   it('keeps all digits on the way there and back, prepared or not, and tells the id of a new row', async () => {
     await database.ask(`CREATE TABLE shop.kinds (id bigint unsigned AUTO_INCREMENT PRIMARY KEY, exact decimal(30,20), f float,
@@ -49,7 +54,7 @@ describe('sql, of MariaDB alone', () => {
     const [prepares, aborted] = [await status('Com_stmt_prepare'), await status('Aborted_clients')]
     for (const index of [0, 1, 1, 1, 0, 0]) assert.equal((await steps.fire(index)).kind, null)
     assert.deepEqual([(await status('Com_stmt_prepare')) - prepares, await status('Prepared_stmt_count')], [4, 1])
-    await closeSteps()
+    await leave()
     assert.equal(await status('Aborted_clients'), aborted)
   })
 
