@@ -15,9 +15,11 @@ import (
 	"google.golang.org/grpc/peer"
 	"google.golang.org/grpc/status"
 	"google.golang.org/protobuf/encoding/protojson"
+	"google.golang.org/protobuf/proto"
 	"google.golang.org/protobuf/reflect/protoreflect"
 	"google.golang.org/protobuf/types/dynamicpb"
 	"google.golang.org/protobuf/types/known/durationpb"
+	"google.golang.org/protobuf/types/known/emptypb"
 )
 
 var (
@@ -67,12 +69,23 @@ func (c call) each(take func(message) error) error {
 	}
 }
 
-func (c call) send(fields object) error {
+func (c call) output(fields object) proto.Message {
 	out := dynamicpb.NewMessage(c.method.Output())
 	must(0, protojson.Unmarshal(must(json.Marshal(fields)), out))
+	return out
+}
+
+func (c call) send(fields object) error {
+	return c.sendMessage(c.output(fields))
+}
+
+func (c call) sendMessage(out any) error {
 	count(string(c.method.Name()) + " out")
 	return c.SendMsg(out)
 }
+
+// Products by their ids, encoded: benchmarks are not to wait for JSON and for dynamic messages.
+var products sync.Map
 
 // seen is the metadata of the call, with what is left of its deadline, and where it comes from.
 func (c call) seen() map[string]string {
@@ -164,8 +177,16 @@ var methods = map[string]func(call) error{
 			if id < 1 || id > 1000 {
 				return status.Errorf(codes.NotFound, "there is no product %d", id)
 			}
-			price := object{"currencyCode": "EUR", "cents": 100 * id}
-			return c.send(object{"productId": id, "name": "Lamp", "price": price, "listedAt": "2024-05-01T12:00:00Z"})
+			product, known := products.Load(id)
+			if !known {
+				price := object{"currencyCode": "EUR", "cents": 100 * id}
+				fields := object{"productId": id, "name": "Lamp", "price": price, "listedAt": "2024-05-01T12:00:00Z"}
+				encoded := new(emptypb.Empty)
+				encoded.ProtoReflect().SetUnknown(must(proto.Marshal(c.output(fields))))
+				product = encoded
+				products.Store(id, product)
+			}
+			return c.sendMessage(product)
 		})
 	},
 	"WatchPrice": func(c call) error {
