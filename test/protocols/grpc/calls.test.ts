@@ -90,7 +90,7 @@ describe('grpc, at grpc-go', function () {
 
   it('fits values of templates to their fields, and sends nothing where one does not fit', async () => {
     const message = { small_number: '{{n}}', isSet: '{{flag}}', colour: '{{n}}', text: '{{odd}}', inner: '{{json:in}}' }
-    const values = { n: '2', flag: 'true', odd: '", "digit": "1', in: '{"some_name":5}' }
+    const values = { n: '2', flag: 'true', odd: '", "digit": "1', in: '{"some_name":"5"}' }
     const answer = json(await call('Mirror', { message }, values))
     assert.partialDeepStrictEqual(answer, {
       smallNumber: 2,
@@ -171,7 +171,7 @@ describe('grpc, at grpc-go', function () {
     }
     const allowed = await call('Down', { message: { padding: 5_000_000, replies: 1, code: 0 }, maxMessageSize: '5MiB' })
     // It was taken: only to be looked at is it too long.
-    assert.deepEqual([allowed.kind, allowed.measured.grpc_messages_received], ['answer_too_large', [1]])
+    assert.deepEqual([allowed.kind, allowed.measured.grpc_messages_received], ['body_too_large', [1]])
   })
 
   it('plays the example on a mesh of three, and the server has counted the same', async () => {

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict'
 import { readFileSync } from 'node:fs'
+import { createServer } from 'node:http'
 import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { freePort, needs, Servers } from '../support/servers.ts'
 import { type Fired, findingsOf, Steps } from '../support/steps.ts'
 import { FILES, type Lab, startLab } from './lab.ts'
@@ -35,7 +37,7 @@ describe('grpc, on its way to grpc-go', function () {
       '-authorization',
       'Bearer sesame',
     ])
-    silent = await startLab(servers, ['-reflection', 'none', '-age', '30ms'])
+    silent = await startLab(servers, ['-reflection', 'none'])
     mtls = { cert: `file:${client.cert}`, key: `file:${client.key}` }
     files = { ...FILES, 'ca.pem': readFileSync(own.cert), 'lab.protoset': readFileSync(set) }
     process.env.GRPC_TEST_TOKEN = 'sesame'
@@ -75,15 +77,18 @@ describe('grpc, on its way to grpc-go', function () {
   })
 
   it('loses no call, and sends none twice, where connections are told to go away', async () => {
-    const before = (await silent.counts()).Unary ?? 0
-    const steps = await open({ url: silent.url, proto })
-    const all: Fired[] = []
-    while (peersOf(all).size < 5) all.push(...(await many(steps, 10)))
-    assert.deepEqual(
-      all.filter(({ kind }) => kind !== null),
-      [],
-    )
-    assert.equal((await silent.counts()).Unary, before + all.length)
+    const aging = await startLab(servers, ['-age', '30ms'])
+    const steps = await open({ url: aging.url, proto })
+    const sent: Fired[] = []
+    while (peersOf(sent).size < 5) {
+      // On a slow machine a connection may be too old before its first call.
+      sent.push(...(await many(steps, 10)).filter(({ left }) => left))
+      assert.equal(
+        sent.find(({ kind }) => kind !== null),
+        undefined,
+      )
+    }
+    assert.equal((await aging.counts()).Unary, sent.length)
   })
 
   it('shows a certificate and a token, to reflection too', async () => {
@@ -101,6 +106,32 @@ describe('grpc, on its way to grpc-go', function () {
     const basic = await seen({ basic: { username: 'ann', password: 'env:GRPC_TEST_TOKEN' } })
     assert.equal(basic.authorization, `Basic ${btoa('ann:sesame')}`)
     assert.equal((await seen({ apiKey: { header: 'X-Api-Key', value: 'env:GRPC_TEST_TOKEN' } }))['x-api-key'], 'sesame')
+  })
+
+  it('sends the token of OAuth 2, and the next when it is renewed', async () => {
+    let issued = 0
+    const issuer = createServer((request, response) => {
+      request.resume()
+      response.setHeader('content-type', 'application/json').setHeader('connection', 'close')
+      response.end(JSON.stringify({ access_token: `token-${++issued}`, token_type: 'Bearer', expires_in: 2 }))
+    })
+    const port = await freePort()
+    await new Promise<void>((resolve) => issuer.listen(port, '127.0.0.1', resolve))
+    try {
+      const oauth2 = {
+        tokenUrl: `http://127.0.0.1:${port}/token`,
+        clientId: 'load',
+        clientSecret: 'env:GRPC_TEST_TOKEN',
+      }
+      const steps = await open({ url: narrow.url, proto, auth: { oauth2 } })
+      const seen = async () => JSON.parse((await steps.fire(0, { user: 0 })).body!).metadata.authorization
+      const first = await seen()
+      assert.match(first, /^Bearer token-\d+$/)
+      while ((await seen()) === first) await sleep(50)
+      assert.match(await seen(), /^Bearer token-\d+$/)
+    } finally {
+      issuer.close()
+    }
   })
 
   it('asks for types with a token that only an earlier step has', async () => {

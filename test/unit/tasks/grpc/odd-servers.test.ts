@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import { constants, createServer, type ServerHttp2Stream } from 'node:http2'
 import { type AddressInfo, createServer as createTcpServer, type Server } from 'node:net'
 import { framed } from '../../../../src/tasks/grpc/firing/calls/framing.ts'
+import { loadLibrary } from '../../../../src/tasks/grpc/firing/schemas/library.ts'
 import { type Fired, Steps } from '../../../protocols/support/steps.ts'
 
 /** Without a package, as some have theirs. */
@@ -98,6 +99,27 @@ describe('grpc, at servers that do wrong', () => {
         left: false,
       })
     }
+  })
+
+  it('asks for imports that reflection does not send along, and does without one that it lacks', async () => {
+    const { core, descriptor } = await loadLibrary()
+    const field = [{ name: 'a', number: 1, label: 1, type: 9 }]
+    const service = [{ name: 'S', method: [{ name: 'Get', inputType: '.A', outputType: '.A' }] }]
+    const files: Record<string, object> = {
+      S: { name: 's.proto', syntax: 'proto3', dependency: ['options.proto', 'a.proto'], service },
+      'a.proto': { name: 'a.proto', syntax: 'proto3', messageType: [{ name: 'A', field }] },
+    }
+    const server = serving((stream, path) => {
+      if (path === '/S/Get') return answering(GOOD)(stream)
+      stream.once('data', (question: Buffer) => {
+        const file = files[question.subarray(7).toString()]
+        const told = core.Writer.create()
+        if (file !== undefined)
+          told.uint32(0x22).fork().uint32(0x0a).bytes(descriptor.FileDescriptorProto.encode(file).finish()).ldelim()
+        answering(framed(told.finish(), false))(stream)
+      })
+    })
+    assert.equal((await callAt(server, {})).body, '{"a":"a"}')
   })
 
   it('fails the set-up where reflection tells what is no descriptor', async () => {

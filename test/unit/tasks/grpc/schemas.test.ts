@@ -101,6 +101,7 @@ describe('types of grpc', () => {
       [{ smallNumber: 2 ** 31 }, /smallNumber: out of range for int32/],
       [{ smallNumber: 'hush' }, /smallNumber: invalid integer/],
       [{ bigNumber: 2 ** 60 }, /bigNumber: has lost digits.*in quotes/],
+      [{ text: 7 }, /text: expected a text; write it in quotes/],
       [{ colour: 'GREN' }, /not a value of Colour; did you mean GREEN\?/],
       [{ octets: 'hush hush' }, /not base64/],
       [{ word: 'hush', digit: 1 }, /multiple values for oneof choice/],

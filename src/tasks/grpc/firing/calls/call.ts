@@ -181,19 +181,26 @@ export class Call implements StreamListener, MessageTaker {
     const said = fieldOf(trailers ?? (this.received === 0 ? this.headers : null), 'grpc-status')
     if (said === undefined) return this.#fail('protocol', 'GRPC_NO_STATUS')
     const status = readStatus(said)
-    if (status !== OK) this.#end(status)
+    if (status === DEADLINE_EXCEEDED && this.#isLate) this.#expire()
+    else if (status !== OK) this.#end(status)
     else if (!this.#reader.isBetweenMessages) this.#fail('protocol', 'GRPC_CUT_SHORT')
     else if (this.received === 0 && !this.#plan.receivesStream) this.#fail('protocol', 'GRPC_NOT_ONE')
     else this.#end(OK)
   }
 
   failed(stream: Http2Stream, kind: string, cause: string | null): void {
-    const { deadlineMs, timeoutMs } = this.#plan
-    // Servers reset a call whose time is over, and that may be read before our own timer has its turn.
-    const isLate = stream.resetCode >= 0 && performance.now() - this.#begunAt >= (deadlineMs ?? timeoutMs)
-    if (!isLate) this.#fail(kind, causeOfCall(cause))
-    else if (deadlineMs === undefined) this.#fail('timeout', `no result within ${formatDuration(timeoutMs)}`)
-    else this.#end(DEADLINE_EXCEEDED)
+    if (stream.resetCode >= 0 && this.#isLate) this.#expire()
+    else this.#fail(kind, causeOfCall(cause))
+  }
+
+  /** Servers end a call whose time is over, and that may be read before our own timer has its turn. */
+  get #isLate(): boolean {
+    return performance.now() - this.#begunAt >= (this.#plan.deadlineMs ?? this.#plan.timeoutMs)
+  }
+
+  #expire(): void {
+    if (this.#plan.deadlineMs !== undefined) this.#end(DEADLINE_EXCEEDED)
+    else this.#fail('timeout', `no result within ${formatDuration(this.#plan.timeoutMs)}`)
   }
 
   #fail(kind: string, cause: string): void {

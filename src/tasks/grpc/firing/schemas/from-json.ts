@@ -1,6 +1,6 @@
 /**
  * From a message as suites write it to its octets. The library knows the JSON mapping; here values of templates, which are
- * texts, and of YAML, which guesses types, are fitted to their fields, and mistakes get a place and lose their value.
+ * texts, are fitted to their fields, and mistakes get a place and lose their value.
  */
 
 import { messageOf } from '../../../../base/errors.ts'
@@ -110,11 +110,14 @@ class Fitting {
     if (value === null) return null
     if (this.#isOpen(value)) return LEFT_OUT
     if (resolvedType !== null && 'fields' in resolvedType) return this.message(resolvedType, value, depth)
+    // What YAML has taken for a number may have lost something: 007, 1.10.
+    if (type === 'string' && typeof value !== 'string')
+      throw new Misfit(`${nameOf(field)}: expected a text`, 'write it in quotes')
     if (typeof value === 'bigint') return String(value)
     if (typeof value === 'number' && type.endsWith('64') && Math.abs(value) > Number.MAX_SAFE_INTEGER) {
       throw new Misfit(`${nameOf(field)}: has lost digits as a number`, 'write it in quotes')
     }
-    if (typeof value !== 'string') return type === 'string' && typeof value !== 'object' ? String(value) : value
+    if (typeof value !== 'string') return value
     if (resolvedType !== null) {
       if (Object.hasOwn(resolvedType.values, value)) return value
       if (/^-?\d+$/.test(value)) return Number(value)
