@@ -142,7 +142,7 @@ function describeChoice(values: readonly string[], value: unknown, input: string
   if (value === undefined) return issueText(['missing'], `one of ${oneOf(values)}`)
   const near = typeof value === 'string' ? closest(value, values) : undefined
   const hint = near === undefined ? '' : `did you mean \`${near}\`?`
-  return issueText([`${input} is not ${oneOf(values.slice(0, LISTED))}`], hint)
+  return issueText([`${input} is not ${oneOf([...new Set(values)].slice(0, LISTED))}`], hint)
 }
 
 const NO_STRAY_KEYS: StrayKeys = {}
