@@ -15,6 +15,12 @@ const [IN_TRANSACTION, AUTOCOMMIT] = [1, 2]
 /** Statements that begin no transaction that outlasts them. */
 const SELF_CONTAINED = /^\s*(select|insert|update|delete|replace|with)\b/i
 
+/** Behind a balancer the second connection may be to another server, where the number is that of somebody else. */
+const RUNNING =
+  "SELECT 1 FROM information_schema.PROCESSLIST WHERE ID = ? AND USER = SUBSTRING_INDEX(USER(), '@', 1) AND INSTR(INFO, ?) = 1"
+/** Characters of a statement that it is known by. */
+const SHOWN_LENGTH = 200
+
 /** What a statement without rows gives. */
 interface Done {
   readonly affectedRows: number | string
@@ -40,6 +46,8 @@ class MysqlSession implements Session {
   readonly #client: Client
   /** An error tells no status. */
   #isInDoubt = false
+  /** The statement that was sent last. */
+  #sql = ''
 
   constructor(mysql: Library, channel: Channel, login: Login, client: Client, version: string) {
     this.channel = channel
@@ -85,6 +93,7 @@ class MysqlSession implements Session {
   #follow(sql: string, send: () => EventEmitter, results?: Results): Promise<void> {
     return this.channel.wait((resolve, reject) => {
       this.#isInDoubt = false
+      this.#sql = sql
       const command = send().on('end', resolve)
       command.on('error', (error) => {
         const failure = failureOf(error)
@@ -98,7 +107,17 @@ class MysqlSession implements Session {
 
   async cancel(other: Channel): Promise<void> {
     const { client } = await logIn(this.#mysql, other, this.#login)
-    await other.wait((resolve) => client.query(`KILL QUERY ${this.#client.threadId}`, () => resolve()))
+    const { threadId } = this.#client
+    // Servers show the values in the place of the parameters, and no space around the statement.
+    const [beginning = ''] = this.#sql.trim().slice(0, SHOWN_LENGTH).split(/[?;]/, 1)
+    let isThere = false
+    await other.wait((resolve) =>
+      client.execute(RUNNING, [threadId, beginning.trim()], (_error, rows) => {
+        isThere = Array.isArray(rows) && rows.length > 0
+        resolve()
+      }),
+    )
+    if (isThere) await other.wait((resolve) => client.query(`KILL QUERY ${threadId}`, () => resolve()))
     await other.wait(() => other.leave(QUIT))
   }
 
