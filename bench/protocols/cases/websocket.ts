@@ -53,7 +53,7 @@ function k6With(module: string, imported: string, body: (url: string, ms: number
 }
 
 const standard = k6With(
-  'k6/websockets',
+  'k6/experimental/websockets',
   '{ WebSocket }',
   (url, ms) => `const socket = new WebSocket(${url})
   socket.onopen = socket.onmessage = () => socket.readyState === 1 && socket.send(message)
