@@ -23,7 +23,7 @@ export interface Closed {
 }
 
 /** What a step waits for. It is told of the end of the connection, and else by what it has. */
-interface Waiter {
+export interface Waiter {
   /** @returns whether it has taken the message */
   message?(payload: Uint8Array): boolean
   pong?(payload: Uint8Array): void
@@ -35,7 +35,7 @@ export class Connection implements LinkEvents, FrameSink {
   end: Error | undefined
   /** How the server has closed it, once it has. */
   closed: Closed | undefined
-  /** Since somebody last set them to 0. */
+  /** That no result has yet. */
   bytesSent = 0
   bytesReceived = 0
   /** All that have come. */
@@ -72,7 +72,7 @@ export class Connection implements LinkEvents, FrameSink {
   #write(first: number, payload: Uint8Array): void {
     const frame = frameOf(first, payload)
     this.bytesSent += frame.length
-    this.#link.write(frame)
+    this.#link.write(frame, true)
   }
 
   /** Resolves once the kernel has what was sent, and others have had their turn. */
@@ -93,7 +93,7 @@ export class Connection implements LinkEvents, FrameSink {
         resolve({ payload: copies ? new Uint8Array(payload) : NOTHING, afterMs: this.#sinceSend() })
         return true
       }
-      this.#await({ message, end: reject })
+      this.await({ message, end: reject })
     })
   }
 
@@ -110,7 +110,7 @@ export class Connection implements LinkEvents, FrameSink {
         this.#waiter = undefined
         resolve()
       }
-      if (this.#await({ pong, end: reject })) this.#write(PING, sent)
+      if (this.await({ pong, end: reject })) this.#write(PING, sent)
     })
   }
 
@@ -124,7 +124,7 @@ export class Connection implements LinkEvents, FrameSink {
         clearTimeout(timer)
         reject(why)
       }
-      this.#await({ end })
+      this.await({ end })
     })
   }
 
@@ -138,15 +138,29 @@ export class Connection implements LinkEvents, FrameSink {
         else if (wasOpen && why instanceof Failure && why.kind === 'closed') resolve({ code: LOST, reason: '' })
         else reject(why)
       }
-      if (this.#await({ end })) this.#sendClose(closePayload(code, reason))
+      if (this.await({ end })) this.#sendClose(closePayload(code, reason))
     })
   }
 
   /** @returns false where it has ended, which the waiter has been told */
-  #await(waiter: Waiter): boolean {
+  await(waiter: Waiter): boolean {
     if (this.end === undefined) this.#waiter = waiter
     else waiter.end(this.end)
     return this.end === undefined
+  }
+
+  /** Who waits has what it wanted. */
+  answered(): void {
+    this.#waiter = undefined
+  }
+
+  /** Writes into a result the octets since the one before. */
+  withBytes<Result extends object>(result: Result & { bytesSent?: number; bytesReceived?: number }): Result {
+    result.bytesSent = this.bytesSent
+    result.bytesReceived = this.bytesReceived
+    this.bytesSent = 0
+    this.bytesReceived = 0
+    return result
   }
 
   /** The step that waits has been given up. What it waited for is left to later ones, unless that was the end. */

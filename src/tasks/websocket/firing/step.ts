@@ -12,6 +12,7 @@ import { InboxRoom, type Letter } from './inbox.ts'
 import { KeptConnections } from './kept-connections.ts'
 import { payloadOf } from './messages.ts'
 import { type Opened, Opener } from './opener.ts'
+import { RoundTrip } from './round-trip.ts'
 
 type Execution = TaskExecution<WebSocketParameters>
 
@@ -23,6 +24,8 @@ export class WebSocketStep implements TypedInstance<WebSocketParameters> {
   readonly #room: InboxRoom
   readonly #fits: Fits
   readonly #sends: boolean
+  readonly #opcode: number
+  readonly #isRoundTrip: boolean
   readonly #messageVaries: boolean
   readonly #identityVaries: boolean
   #payload: Uint8Array | undefined
@@ -35,6 +38,8 @@ export class WebSocketStep implements TypedInstance<WebSocketParameters> {
     this.#context = context
     this.#fits = compileFits(parameters.tests ?? [])
     this.#sends = (parameters.send ?? parameters.binary) !== undefined
+    this.#opcode = parameters.binary === undefined ? TEXT : BINARY
+    this.#isRoundTrip = this.#sends && parameters.count === 1 && !parameters.ping && parameters.waitMs === 0
     this.#messageVaries = varying.has('send') || varying.has('binary')
     this.#identityVaries = ['url', 'headers', 'protocols'].some((key) => varying.has(key))
     this.#room = context.share('inboxes', () => new InboxRoom())
@@ -76,16 +81,28 @@ export class WebSocketStep implements TypedInstance<WebSocketParameters> {
     return this.#act(execution, opened.connection, payload, opened)
   }
 
-  async #overKept(execution: Execution, payload: Uint8Array | undefined): Promise<TaskResult> {
+  #overKept(execution: Execution, payload: Uint8Array | undefined): Promise<TaskResult> {
     const { parameters, user } = execution
-    const cookies = this.#client.cookiesOf(parameters, execution)
     // A user stays who it is while its cookies change, as in a browser.
-    let identity = user < 0 ? (cookies ?? '') : ''
+    let identity = user < 0 ? (this.#client.cookiesOf(parameters, execution) ?? '') : ''
     if (this.#identityVaries) identity += JSON.stringify([parameters.url, parameters.headers, parameters.protocols])
-    let connection = this.#kept.take(user, identity)
+    const connection = this.#kept.take(user, identity)
+    if (connection === undefined || !this.#isRoundTrip) return this.#keeping(execution, payload, identity, connection)
+    return new RoundTrip(execution, connection, this.#fits, this.#kept, identity).run(this.#opcode, payload!)
+  }
+
+  /** @param taken undefined where there is none yet */
+  async #keeping(
+    execution: Execution,
+    payload: Uint8Array | undefined,
+    identity: string,
+    taken: Connection | undefined,
+  ): Promise<TaskResult> {
+    const { parameters, user } = execution
+    let connection = taken
     const isNew = connection === undefined
     if (connection === undefined) {
-      const opened = await this.#opener.open(execution, cookies)
+      const opened = await this.#opener.open(execution, this.#client.cookiesOf(parameters, execution))
       if ('ok' in opened) return opened
       connection = opened.connection
       opened.listen()
@@ -106,12 +123,11 @@ export class WebSocketStep implements TypedInstance<WebSocketParameters> {
     payload: Uint8Array | undefined,
     opened?: Opened,
   ): Promise<TaskResult> {
-    const { count, ping, waitMs, close, binary } = execution.parameters
+    const { count, ping, waitMs, close } = execution.parameters
     let data: unknown
-    let failed: TaskResult | undefined
     try {
       const mayGo = execution.sending()
-      if (mayGo && payload !== undefined) connection.send(binary === undefined ? TEXT : BINARY, payload)
+      if (mayGo && payload !== undefined) connection.send(this.#opcode, payload)
       const receiving = mayGo && count > 0 ? this.#receive(execution, connection) : undefined
       opened?.listen()
       if (!mayGo) throw NOT_OPEN
@@ -128,14 +144,10 @@ export class WebSocketStep implements TypedInstance<WebSocketParameters> {
         data ??= closed
       }
     } catch (thrown) {
-      failed = connectionFailure(thrown)
+      return connection.withBytes({ ...connectionFailure(thrown) })
     }
-    const { bytesSent, bytesReceived } = connection
-    connection.bytesSent = 0
-    connection.bytesReceived = 0
-    if (failed !== undefined) return { ...failed, bytesSent, bytesReceived }
     const answer = opened === undefined ? { data } : { status: 101, headers: opened.headers, data }
-    return { ok: true, data: answer, bytesSent, bytesReceived }
+    return connection.withBytes({ ok: true, data: answer } as const)
   }
 
   /** The answer to what the step sends comes after it; a step that sends nothing looks at what has come before, too. */
