@@ -21,3 +21,4 @@ scenarios:
         expect: { json: { $.last.data.n: 8 } }
 thresholds:
   failed: ["rate==0"]
+  measure:time_to_first_event: ["p(95)<10s"]
