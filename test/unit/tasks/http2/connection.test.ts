@@ -1,6 +1,10 @@
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { type AddressInfo, createServer, type Socket } from 'node:net'
+import { linksTo } from '../../../../src/tasks/common/firing/connecting/links-to.ts'
 import * as h2 from '../../../../src/tasks/common/firing/http2/frames.ts'
-import type { PoolOptions } from '../../../../src/tasks/common/firing/http2/pool.ts'
+import { Http2Pool, type PoolOptions } from '../../../../src/tasks/common/firing/http2/pool.ts'
+import { Http2Stream } from '../../../../src/tasks/common/firing/http2/stream.ts'
 import { block, data, frame, goAway, head, lastHead, ok, reset, settings, times, widen, words } from './frames.ts'
 import { HEAD, HeldServer, turn } from './held-server.ts'
 
@@ -94,6 +98,31 @@ describe('a connection of HTTP/2', () => {
     link.send(PING)
     await turn()
     assert.deepEqual(server.told, ['0 failed protocol H2_NOT_READ'])
+  })
+
+  it('keeps little of a body that a real socket does not take, whatever the windows', async () => {
+    const sockets: Socket[] = []
+    const server = createServer({ pauseOnConnect: true }, (socket) => {
+      sockets.push(socket)
+      socket.write(Buffer.concat([settings([h2.INITIAL_WINDOW_SIZE, 2 ** 30]), widen(0, 2 ** 30)]))
+    })
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+    const route = { origin, serverName: '', phases: { connectMs: 30_000 } }
+    const pool = new Http2Pool(route, linksTo(route))
+    const ready = (one: Http2Stream): void => {
+      one.send(HEAD, false)
+      one.write(Buffer.alloc(2 ** 26), true)
+    }
+    const stream = new Http2Stream({ ready, head() {}, data() {}, ended() {}, failed() {} })
+    pool.submit(stream)
+    // A megabyte is sent each time that there is room.
+    let looks = 0
+    await until(() => stream.isSent && looks++ > 100)
+    await pool.close()
+    for (const socket of sockets) socket.destroy()
+    server.close()
+    assert.ok(stream.bytesSent < 2 ** 25, String(stream.bytesSent))
   })
 
   it('sends a body as windows allow, also one that settings have made negative', async () => {

@@ -36,8 +36,8 @@ interface Remembered<T> {
 export class BlockDecoder<T> {
   readonly table = new FieldTable()
   readonly #interpret: (fields: string[]) => T
+  /** The newest first: the others mostly differ in their date alone. */
   readonly #remembered: Remembered<T>[] = []
-  #oldest = 0
   #octets: Uint8Array = new Uint8Array(0)
   #at = 0
   #to = 0
@@ -73,8 +73,7 @@ export class BlockDecoder<T> {
       const version = this.#needsTable ? before : ANY_VERSION
       const block = Buffer.allocUnsafe(to - from)
       block.set(octets.subarray(from, to))
-      this.#remembered[this.#oldest] = { block, version, added, meaning }
-      this.#oldest = (this.#oldest + 1) % REMEMBERED
+      if (this.#remembered.unshift({ block, version, added, meaning }) > REMEMBERED) this.#remembered.pop()
     }
     return meaning
   }

@@ -9,7 +9,7 @@ import type { RequestHead } from './heads.ts'
 import { Inbound, type Receiver } from './inbound.ts'
 import { Outbound, type Outlet } from './outbound.ts'
 import type { Http2Stream } from './stream.ts'
-import { beginTurn, endTurn } from './turn.ts'
+import { reading } from './turn.ts'
 
 /** Octets that may wait for a server that does not read. Bodies stop long before: the rest is headers and replies. */
 const MOST_BACKLOG = 16 * 1024 * 1024
@@ -19,26 +19,25 @@ export class Http2Connection extends BaseConnection implements Receiver, Outlet 
   readonly #out: Outbound = new Outbound(this, this.#guard)
   readonly #reader: FrameReader = new FrameReader(new Inbound(this, this.#out, this.#guard))
   #hasGreeted = false
-  #isPlain = false
+  #isSecure = false
 
   protected greet(): void {
     this.#hasGreeted = true
-    this.#isPlain = this.link?.protocol === undefined
+    this.#isSecure = this.link?.protocol !== undefined
     this.#out.greet()
   }
 
   data(_link: Link, octets: Uint8Array, count: number): void {
     if (this.isClosed) return
     this.silentSince = 0
-    // TLS tells of one record at a time: there more of the same read may follow.
-    const endsTurn = this.#isPlain && beginTurn()
+    reading.isRecord = this.#isSecure
     try {
       this.#reader.read(octets, count)
     } catch (error) {
       if (!(error instanceof Violation)) throw error
       this.close('protocol', error.message, error.code)
     } finally {
-      if (endsTurn) endTurn()
+      reading.isRecord = false
     }
   }
 
