@@ -24,7 +24,8 @@ describe('10,000 WebSockets', () => {
     const cluster = new Cluster({}, PROGRAM)
     try {
       const server = await startServer(servers)
-      const node = await cluster.startNode('a')
+      // Each thread takes memory of its own, and machines have any number of CPUs.
+      const node = await cluster.startNode('a', ['--workers', '2'])
       const steps = [
         { connect: '/echo', timeout: '4m' },
         { send: 'hello', receive: 'hello', timeout: '4m' },
