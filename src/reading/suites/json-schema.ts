@@ -10,7 +10,28 @@ import { suiteShape, type TaskShape, usableTasks } from './shape.ts'
 
 /** JSON Schema (draft 2020-12) of a suite document. */
 export function suiteJsonSchema(tasks: readonly TaskShape[] = []): object {
-  return withDefinitions(inputJsonSchema(suiteShape(usableTasks(tasks.map(withOrigin))))) as object
+  const languages = usableTasks(tasks.map(withOrigin))
+  const protocols = [...languages].flatMap(([name, { givesWay }]) => (givesWay ? [name] : []))
+  return withDefinitions(withTasksOnce(inputJsonSchema(suiteShape(languages)), protocols)) as object
+}
+
+/** Tasks stand in scenarios, steps and mixes alike: spelled out in each, these would be two thirds of the schema. */
+function withTasksOnce(schema: Record<string, unknown>, names: readonly string[]): unknown {
+  const tasks: Record<string, unknown> = {}
+  const rest: unknown[] = [schema]
+  while (rest.length > 0) {
+    const part = rest.pop()
+    if (typeof part !== 'object' || part === null) continue
+    const { properties } = part as { properties?: Record<string, unknown> }
+    if (properties?.steps !== undefined) {
+      for (const name of names.filter((one) => one in properties)) {
+        tasks[name] ??= properties[name]
+        properties[name] = { $ref: `#/$defs/${name}` }
+      }
+    }
+    rest.push(...Object.values(part))
+  }
+  return { ...schema, $defs: { ...(schema.$defs as object), ...tasks } }
 }
 
 /** Editors show descriptions, and no keywords of ours. */
