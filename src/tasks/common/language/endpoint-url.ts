@@ -20,7 +20,8 @@ export function readAddress(text: string, target: string | undefined, addressing
   const { schemes, relative, example } = addressing
   const [, written, authority = '', rest = ''] = /^([a-z][a-z\d+.:-]*):\/\/([^/?#]*)(.*)$/is.exec(text) ?? []
   const isRelative = written === undefined && relative !== undefined && !/^[\w.-]+:\d+/.test(text)
-  if (authority.includes('@') || (!isRelative && /^[^?]*:[^?]*@/.test(text.replace('://', '')))) {
+  // A slash in a password ends the host early, and leaves no port behind the colon.
+  if (authority.includes('@') || (!isRelative && text.includes('@') && !/^(\[.*\]|[^:]+)(:\d+)?$/.test(authority))) {
     const hint = 'take it out, and write `auth: { basic: { username: …, password: env:NAME } }`'
     return bad('the URL has a user name or password in it, and a literal credential is not allowed', hint)
   }

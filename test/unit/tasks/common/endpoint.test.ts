@@ -20,6 +20,7 @@ describe('the URL of a protocol', () => {
   it('has its port written out, and may be relative to the target', () => {
     assert.equal(read('TALK://Host'), 'talk://host:70/')
     assert.equal(read('talks://[::1]:80/a b?c={{d}}'), 'talks://[::1]:80/a%20b?c={{d}}')
+    assert.equal(read('talk://host:80/@ada'), 'talk://host:80/@ada')
     assert.equal(read('/live/{{id}}', 'https://shop.example/'), 'talks://shop.example:443/live/{{id}}')
   })
 
