@@ -1,6 +1,7 @@
 # Server-sent events: the answer of a language model, and a stream that is left and resumed.
 #   vajra run examples/protocols/events.yaml -e SERVER=http://127.0.0.1:8080
 name: events
+env: ["SERVER=http://127.0.0.1:8080"]
 target: "{{env.SERVER}}"
 scenarios:
   - name: completion

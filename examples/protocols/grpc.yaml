@@ -1,6 +1,7 @@
 # gRPC: a unary call, and streams from the server, from the client and both ways.
 #   vajra run examples/protocols/grpc.yaml -e GRPC=grpc://127.0.0.1:50051
 name: grpc
+env: ["GRPC=grpc://127.0.0.1:50051"]
 x-shop: &shop
   url: "{{env.GRPC}}"
   proto: [{ file: grpc/shop/v1/shop.proto }, { file: grpc/shop/v1/money.proto }]

@@ -1,6 +1,7 @@
 # HTTP/2: without TLS (h2c), as TLS agrees, and with a connection for each visitor.
 #   vajra run examples/protocols/http2.yaml -e PLAIN=http://127.0.0.1:8080 -e SECURE=https://127.0.0.1:8443
 name: http2
+env: ["PLAIN=http://127.0.0.1:8080", "SECURE=https://127.0.0.1:8443"]
 scenarios:
   - name: services
     load: { rate: 300/s, duration: 3s }

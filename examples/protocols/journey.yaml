@@ -1,6 +1,7 @@
 # One journey in three protocols: log in by HTTP, order over a WebSocket with the token, look the order up in PostgreSQL.
 #   DB_PASSWORD=… vajra run examples/protocols/journey.yaml -e SERVER=http://127.0.0.1:8080 -e DB=postgres://127.0.0.1:5432/shop
 name: journey
+env: ["SERVER=http://127.0.0.1:8080", "DB=postgres://127.0.0.1:5432/shop"]
 target: "{{env.SERVER}}"
 variables: { buyer: "buyer {{iteration}}", product: "{{random(1,100)}}" }
 scenarios:

@@ -2,6 +2,7 @@
 # The topic `orders` has to be there, with a partition for each load thread at least.
 #   vajra run examples/protocols/kafka.yaml -e KAFKA=kafka://127.0.0.1:9092
 name: kafka
+env: ["KAFKA=kafka://127.0.0.1:9092"]
 auth: { basic: { username: alice, password: "env:KAFKA_PASSWORD" } }
 x-cluster: &cluster { url: "{{env.KAFKA}}", mechanism: scram-sha-512 }
 scenarios:

@@ -2,6 +2,7 @@
 #   export ROBOT_KEYTAB=/run/secrets/robot.keytab ALICE_PASSWORD=…
 #   vajra run examples/protocols/kerberos.yaml -e INTRANET=http://intranet.shop.example
 name: kerberos
+env: ["INTRANET=http://localhost:8080"]
 target: "{{env.INTRANET}}"
 scenarios:
   - name: robot

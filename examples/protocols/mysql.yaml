@@ -2,6 +2,7 @@
 # It makes two tables, and drops them.
 #   DB_PASSWORD=… vajra run examples/protocols/mysql.yaml -e DB=mysql://127.0.0.1:3306/shop
 name: mysql
+env: ["DB=mysql://127.0.0.1:3306/shop"]
 auth: { basic: { username: shop, password: "env:DB_PASSWORD" } }
 x-db: &db { url: "{{env.DB}}", pool: 4 }
 setup:

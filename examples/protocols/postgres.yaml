@@ -1,6 +1,7 @@
 # PostgreSQL: orders are placed in a transaction and read back, beside users who browse. It makes two tables, and drops them.
 #   DB_PASSWORD=… vajra run examples/protocols/postgres.yaml -e DB=postgres://127.0.0.1:5432/shop
 name: postgres
+env: ["DB=postgres://127.0.0.1:5432/shop"]
 auth: { basic: { username: shop, password: "env:DB_PASSWORD" } }
 x-db: &db { url: "{{env.DB}}", pool: 4 }
 variables: { product: "{{random(1,100)}}" }

@@ -1,6 +1,7 @@
 # Redis: single commands, a pipeline, a transaction, and the time from publishing to receiving.
 #   vajra run examples/protocols/redis.yaml -e REDIS=redis://127.0.0.1:6379
 name: redis
+env: ["REDIS=redis://127.0.0.1:6379"]
 auth: { basic: { username: default, password: "env:REDIS_PASSWORD" } }
 x-cache: &cache { url: "{{env.REDIS}}" }
 scenarios:

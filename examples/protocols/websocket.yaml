@@ -1,6 +1,7 @@
 # WebSockets: a journey that logs in by HTTP and then talks, and single messages over connections that are kept.
 #   vajra run examples/protocols/websocket.yaml -e SERVER=http://127.0.0.1:8080
 name: websocket
+env: ["SERVER=http://127.0.0.1:8080"]
 target: "{{env.SERVER}}"
 variables: { id: "{{uuid}}" }
 scenarios:

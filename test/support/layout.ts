@@ -113,6 +113,17 @@ export const TASK_ROOMS = ['language', 'preflight', 'probing', 'firing']
 
 /** Files and folders that may name a task, though they are none of its own. Nobody may import it. */
 export const NAMES_TASK: Readonly<Record<string, readonly string[]>> = {
+  // What happens in a run.
+  events: [
+    'src/api',
+    'src/cli/following',
+    'src/coordination',
+    'src/mesh',
+    'src/metrics',
+    'src/node',
+    'src/outputs',
+    'src/page/run',
+  ],
   // The text of a statement.
   sql: ['src/stores/postgres/session.ts'],
   script: [

@@ -228,7 +228,7 @@ describe('settings', () => {
       [['-disable-keepalive'], /^there is no flag -disable-keepalive\n.*`connections: perRequest`/],
       [['--disable-keepalive'], /^there is no flag --disable-keepalive\n.*`connections: perRequest`/],
       [['-cpus=2'], /^there is no flag -cpus\n--workers/],
-      [['-h2'], /^there is no flag -h2\n.*HTTP\/1\.1/],
+      [['-h2'], /^there is no flag -h2\n.*--http2/],
       [['-L'], /^there is no flag -L\n.*`redirects: 5`/],
       [['--compressed'], /accept-encoding/],
       [['--verbose'], /`vajra try SUITE`/],

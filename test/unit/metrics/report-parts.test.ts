@@ -60,7 +60,7 @@ describe('the driver of a scenario', () => {
       return buildReport(header([participant('a')]), suite([journey(browse, ...steps)]), 1, []).scenarios[0]!.driver
     }
     assert.deepEqual([of('wire', 'wire'), of('wire', 'undici')], ['wire', null])
-    assert.deepEqual(DRIVER_NAMES.toSorted(), ['undici', 'wire'])
+    assert.deepEqual(DRIVER_NAMES.toSorted(), ['node/h2', 'undici', 'wire', 'wire/auto', 'wire/h2'])
   })
 })
 

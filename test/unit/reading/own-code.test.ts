@@ -78,7 +78,8 @@ describe('suites with code of users', () => {
     [{ script: { file: 'a.ts', secrets: { pin: 4711 } } }, 'script.secrets.pin: a literal credential is not allowed'],
     [{ script: { file: 'a.ts', tasks: ['smtp'] } }, 'script.tasks[0]: there is no task "smtp"'],
     [{ script: { file: 'a.ts', parameters: { a: '{{node}}' } } }, 'script.parameters: no template is filled in here'],
-    [{ redis: {} }, 'redis: there is no task "redis"'],
+    [{ mqtt: {} }, 'mqtt: there is no task "mqtt"'],
+    [{ script: { file: 'a.ts', tasks: ['redis'] } }, 'script.tasks[0]: redis is for steps, and scripts cannot call it'],
   ] as const) {
     it(`tell ${told}`, () => assert.equal(toldOf(parseSuite(sourceOf([fired]))), `scenarios[0].${told}`))
   }

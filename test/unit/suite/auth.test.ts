@@ -149,7 +149,7 @@ describe('auth', () => {
     assert.ok(!parsed.ok)
     assert.deepEqual(
       parsed.problems.map(({ path, message }) => [path, message]),
-      [['scenarios[0].auth', 'auth goes with `http` only']],
+      [['scenarios[0].auth', 'auth goes with `http`, `events`, `grpc`, `kafka`, `redis`, `sql` or `websocket` only']],
     )
   })
 })

@@ -191,7 +191,7 @@ steps:
       [
         'scenarios[0].steps[1]: steps within steps are a group, and this one has no name',
         'scenarios[0].steps[2].name: the name of a group is in `group`',
-        'scenarios[0].steps[2].steps[1]: there is nothing to fire: no `http` or `echo`',
+        'scenarios[0].steps[2].steps[1]: there is nothing to fire: no `http`, `events`, `grpc`, `kafka`, `redis`, `sql`, `websocket` or `echo`',
         'scenarios[0].steps[2].steps[2].name: "y" is already the name of scenarios[0].steps[2].steps[0]',
         'scenarios[0].steps[3]: the group has no `steps`',
         'scenarios[0].steps[4].group: a group has `steps`, not a task',
