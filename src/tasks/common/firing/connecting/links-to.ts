@@ -230,14 +230,17 @@ export function linksTo(route: Route): OpenLink {
     return (events) => (path === undefined ? new PlainLink(open, events) : new LocalLink(open, 'connect', events))
   }
   // Loaded where it is spoken only: a thread takes longer to start with it.
-  const { connect: connectTls } = process.getBuiltinModule('node:tls')
+  const { connect: connectTls, createSecureContext } = process.getBuiltinModule('node:tls')
   let session: Buffer | undefined
+  // Else each connection would make one of its own.
+  const secureContext = route.secureContext ?? createSecureContext()
   const speakTls = (to: ConnectionOptions & { readonly onread?: OnReadOpts }): TLSSocket => {
     const socket = connectTls({
       ...to,
       ALPNProtocols: [...(route.protocols ?? ['http/1.1'])],
       servername: serverName,
       ...tlsOptions(route),
+      secureContext,
       ...(session === undefined ? {} : { session }),
     })
     socket.on('session', (latest) => {
