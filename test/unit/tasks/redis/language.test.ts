@@ -16,11 +16,28 @@ describe('redis in suites', () => {
 
   it('gives back any words that are put into quotes', () => {
     fc.assert(
-      fc.property(fc.array(fc.string().filter((word) => !word.includes('"'))), (words) => {
-        const text = ['ECHO', ...words.map((word) => `"${word}"`)].join(' ')
+      fc.property(fc.array(fc.string().filter((word) => !word.includes('{{'))), (words) => {
+        const text = ['ECHO', ...words.map((word) => JSON.stringify(word))].join(' ')
         assert.deepEqual(readWords(text), { ok: true, value: ['echo', ...words] })
       }),
     )
+  })
+
+  it('reads the escapes of redis-cli', () => {
+    assert.deepEqual(readWords(String.raw`SET "a\n\\" "{\"a\": 1}" "\xc3\xa4" "\{{a}}" 'it\'s\n' {"a":1}`), {
+      ok: true,
+      value: ['set', 'a\n\\', '{"a": 1}', 'ä', '\\{{a}}', "it's\\n", '{"a":1}'],
+    })
+  })
+
+  it('refuses what would be sent as other arguments than were meant', () => {
+    assert.equal(told({ command: '\nSET a "b\nc"\r\n' }), '')
+    assert.match(told({ command: 'DEL a\r\nDEL b\r\n' }), /command: a command is one line; .*`pipeline`/)
+    assert.match(told({ command: 'RPUSH a {"b": 1}' }), /JSON with spaces/)
+    assert.match(told({ command: 'RPUSH a “b c”' }), /typographic quotes/)
+    for (const word of ['C:\\data', '\\xff', '\\\\{{node}}']) {
+      assert.match(told({ command: `SET a "${word}"` }), /a backslash in double quotes/)
+    }
   })
 
   it('knows which commands need a connection of their own', () => {
