@@ -25,7 +25,7 @@ export function readAddress(text: string, target: string | undefined, addressing
     const hint = 'take it out, and write `auth: { basic: { username: …, password: env:NAME } }`'
     return bad('the URL has a user name or password in it, and a literal credential is not allowed', hint)
   }
-  if (/[?&;](password|passwd|pwd)=[^{]/i.test(text)) {
+  if (/[?&;,\s](password|passwd|pwd)=[^{]/i.test(text)) {
     return bad(
       'the URL has a password in it, and a literal credential is not allowed',
       'give it in `auth`, by reference',
@@ -39,13 +39,16 @@ export function readAddress(text: string, target: string | undefined, addressing
     const own = `${hostname}:${port || (whole.value.startsWith('https:') ? 443 : 80)}`
     return readAddress(whole.value.replace(/^https?:\/\/[^/]*/, `${scheme}://${own}`), undefined, addressing)
   }
+  // What consoles give to be copied is often a command or a list of settings, with a key among them.
+  if (written === undefined && /\S\s+\S|=/.test(text)) return bad('this is no URL', `write it like ${example}`)
+  if (text !== text.trim()) return bad('the URL has a space or a line break at one of its ends', 'take that out')
   const name = written?.toLowerCase() ?? ''
   if (!Object.hasOwn(schemes, name)) {
     const names = oneOf(Object.keys(schemes).map((one) => `${one}://`))
     return bad(`${show(text)} does not begin with ${names}`, `write it like ${example}`)
   }
   const { port: usual, secure = false } = schemes[name]!
-  const whole = authority === '' ? undefined : resolveUrlTemplate(`http://${authority}${rest}`, undefined)
+  const whole = /^$|\\/.test(authority) ? undefined : resolveUrlTemplate(`http://${authority}${rest}`, undefined)
   if (whole?.ok !== true) {
     const why = authority.includes('{{') ? 'has a template in its host' : 'is not a URL'
     return bad(`${show(text)} ${why}`, `write it like ${example}`)

@@ -68,6 +68,7 @@ const REFUSED: readonly (readonly [names: RegExp, hint: string])[] = [
   [/^(socket|socketpath|unixsocket)$/, 'write `socket: /path` beside the URL'],
   [/^(schema|currentschema|searchpath)$/, 'write options=-csearch_path%3DNAME'],
   [/^(password|passwd|pwd|passfile)$/, 'write `auth: { basic: { username: …, password: env:NAME } }`'],
+  [/^(requiressl|sslaccept)$/, 'write sslmode=require, or sslmode=disable'],
   [/^pgbouncer$/, 'write `prepared: false` beside the URL'],
 ]
 
@@ -108,6 +109,18 @@ export function settingRemarks(url: string, dialect: Dialect): UrlRemark[] {
   for (const { name } of slotsOf(url).filter((slot) => !/^(env\.|node$)/.test(slot.name))) {
     const message = `{{${name}}} cannot stand in the URL: connections outlast iterations`
     remarks.push({ message, hint: 'it takes {{env.NAME}} and {{node}}; give each database a step of its own' })
+  }
+  if (/^[^?]*[&;]\w+=/.test(url)) {
+    remarks.push({
+      message: 'a setting stands in the name of the database',
+      hint: 'write ? before the first, and & between them',
+    })
+  }
+  const modes = [...queryOf(url)]
+    .filter(([name]) => TLS_SETTINGS.includes(plain(name)))
+    .map(([, value]) => modeNamed(value))
+  if (modes.includes('off') && modes.some((mode) => mode !== undefined && mode !== 'off')) {
+    remarks.push({ message: 'the URL switches TLS both on and off', hint: 'keep one setting, as sslmode=require' })
   }
   for (const [written, value] of queryOf(url)) {
     const name = plain(written)

@@ -1,13 +1,13 @@
 /** Statements and their parameters, as they are written. */
 
-import type { Problem } from '../../../base/errors.ts'
+import type { Problem, Remark } from '../../../base/errors.ts'
 import { isMap } from '../../../suite/notation/raw.ts'
 import { formatPath } from '../../../suite/notation/show.ts'
 import { PLAIN, type PlacedText, textsOfJson } from '../../../suite/templates/placed-text.ts'
 import { isTemplate } from '../../../suite/templates/template.ts'
 import type { TaskTemplates } from '../../language.ts'
 import { type Dialect, type ValueForm, WRAPPERS } from './sql-parameters.ts'
-import { codeOf, controlsTransaction, isSeveral, placeholdersOf, templateIn } from './statement-text.ts'
+import { codeOf, controlsTransaction, hidesClause, isSeveral, placeholdersOf, templateIn } from './statement-text.ts'
 
 type Path = readonly PropertyKey[]
 
@@ -57,7 +57,7 @@ export const sqlTemplates: TaskTemplates = {
 }
 
 /** @param dialect undefined where the URL does not tell it */
-export function statementProblems(statement: PlacedStatement, dialect: Dialect | undefined): Problem[] {
+export function statementProblems(statement: PlacedStatement, dialect: Dialect | undefined): Remark[] {
   const { query, parameters = [], path, queryPath } = statement
   if (typeof query !== 'string' || !Array.isArray(parameters)) return []
   const problems = parameters.flatMap((value, index) => valueProblems(value, [...path, 'parameters', index]))
@@ -77,7 +77,9 @@ function valueProblems(written: unknown, at: Path): Problem[] {
   return [{ path, message: `this is no ${form}`, hint: `write it in quotes, as "${form === 'hex' ? '00ff' : 'AP8='}"` }]
 }
 
-function textFault(text: string, given: number, dialect: Dialect | undefined): Omit<Problem, 'path'> | undefined {
+const FOLDED = 'a comment goes to the end of its line, and YAML joins lines unless they stand under `query: |`'
+
+function textFault(text: string, given: number, dialect: Dialect | undefined): Omit<Remark, 'path'> | undefined {
   const template = templateIn(text)
   if (template !== undefined) {
     const place = dialect === 'mysql' ? '?' : `$${given + 1}`
@@ -89,6 +91,7 @@ function textFault(text: string, given: number, dialect: Dialect | undefined): O
   if (text.includes('\0')) return { message: 'the statement has a NUL in it', hint: 'send such a value as a parameter' }
   if (dialect === undefined) return undefined
   const code = codeOf(text, dialect)
+  if (/^[\s;]*$/.test(code)) return { message: 'the statement is empty, or all of it is a comment', hint: FOLDED }
   if (controlsTransaction(code)) {
     const hint = 'list the statements under `transaction`, which begins and ends it; `commit: false` rolls it back'
     return { message: 'a statement cannot begin or end a transaction: its connection goes on to others', hint }
@@ -97,6 +100,13 @@ function textFault(text: string, given: number, dialect: Dialect | undefined): O
     return { message: 'these are several statements', hint: 'list them under `transaction`, or give each a step' }
   }
   const taken = placeholdersOf(code, dialect)
+  if (hidesClause(text, dialect)) {
+    return {
+      message: 'a part of the statement seems to be in a comment',
+      hint: FOLDED,
+      ...(taken === given && { isWarning: true }),
+    }
+  }
   if (taken === given) return undefined
   const marks = dialect === 'mysql' ? 'MySQL marks each with ?' : 'PostgreSQL marks them $1, $2, …'
   return {

@@ -29,6 +29,7 @@ function endOf(text: string, opening: string, from: number, dialect: Dialect): n
   const hasEscapes = isQuote && (dialect === 'mysql' ? opening !== '`' : opening.length === 2)
   const nests = opening === '/*' && dialect === 'postgres'
   for (let at = from, depth = 1; at < text.length; at++) {
+    if (opening === '--' && dialect === 'postgres' && text[at] === '\r') return at + 1
     if ((hasEscapes && text[at] === '\\') || (isQuote && text.startsWith(closing + closing, at))) at++
     else if (nests && text.startsWith(opening, at)) [at, depth] = [at + 1, depth + 1]
     else if (text.startsWith(closing, at)) {
@@ -37,6 +38,16 @@ function endOf(text: string, opening: string, from: number, dialect: Dialect): n
     }
   }
   return text.length
+}
+
+/** Whether a statement of one line ends in a comment with a clause in it, as when its lines have been joined. */
+export function hidesClause(text: string, dialect: Dialect): boolean {
+  const line = text.trim()
+  if (/[\r\n]/.test(line)) return false
+  const clauses = (one: string): number =>
+    one.split(/\b(?:from|where|join|and|limit|order by|group by|returning)\b/i).length
+  // Without its dashes a comment is code, and what is quoted stays so.
+  return clauses(codeOf(line.replaceAll('--', ' '), dialect)) > clauses(codeOf(line, dialect))
 }
 
 /** How many parameters a statement takes. @param code as {@link codeOf} gives it */

@@ -23,6 +23,15 @@ describe('the language of sql', () => {
     [{ url: 'shop:hunter2@tcp(db:3306)/shop' }, /this is no URL/],
     [{ url: 'postgresql+psycopg2://db/shop' }, /names a driver/],
     [{ url: 'postgres://a:5432,b:5432/shop' }, /several hosts/],
+    [{ url: 'db:6380,password=hunter2,ssl=True' }, /password in it/],
+    [{ url: 'mysql -h db -phunter2' }, /sql\.url: this is no URL/],
+    [{ url: 'postgres://db/shop\n' }, /a line break at one of its ends/],
+    [{ url: 'postgres://db:6432\\shop' }, /is not a URL/],
+    [{ url: 'postgres://db/shop&sslmode=require' }, /a setting stands in the name of the database/],
+    [{ url: 'postgres://db/shop?ssl=false&sslmode=require' }, /TLS both on and off/],
+    [{ url: 'mysql://db/shop?sslaccept=strict' }, /cannot stand in the URL; write sslmode/],
+    [{ query: '-- all orders SELECT * FROM orders\n' }, /all of it is a comment; .*`query: \|`/],
+    [{ query: 'DELETE FROM orders -- the old ones WHERE id < 9\n' }, /seems to be in a comment/],
     [{ url: 'postgres:///shop' }, /no host.*socket/],
     [{ url: 'sqlserver://db/shop' }, /does not begin with postgres:/],
     [{ url: 'postgres://db/shop{{id}}' }, /connections outlast iterations/],
@@ -118,5 +127,11 @@ describe('the language of sql', () => {
     )
     for (const { name } of conditions) assert.ok(explainSqlFailure(`SQL_40001 ${name}: more`)?.hint)
     assert.equal(explainSqlFailure('ECONNREFUSED error'), undefined)
+  })
+
+  it('takes comments that end before the statement does, with any end of lines', () => {
+    for (const query of ['-- a\rSELECT 1', '-- from here\r\nSELECT 1;\r\n', "SELECT '-- where' -- one"]) {
+      assert.deepEqual(problems({ query }), [])
+    }
   })
 })
