@@ -66,6 +66,37 @@ describe('types of grpc', () => {
     assert.equal(compile(twice, ['../vendor']).lookupType('A').fields.c!.resolvedType!.fullName, '.C')
   })
 
+  it('reads files as Windows and old editors save them', () => {
+    const text = proto3('// Größe', 'import "deep\\b.proto";', 'message A { B b = 1; }')
+    const wide = () => Buffer.from(`\ufeff${text}`, 'utf16le')
+    const ends = ['\r', '\r\n'].map((end) => text.replaceAll('\n', end))
+    for (const saved of [wide(), wide().swap16(), wide().subarray(2), Buffer.from(text, 'latin1'), ...ends]) {
+      const files = { 'A.PROTO': saved, 'x/y/deep/b.proto': proto3('message B {}'), 'z/deep/b.proto': proto3() }
+      assert.equal(compile(files, ['x\\y']).lookupType('A').fieldsArray.length, 1)
+    }
+  })
+
+  it('needs no files for the features of languages, and names what it cannot read', () => {
+    compile({
+      'a.proto':
+        'edition = "2023"; import "google/protobuf/go_features.proto"; option features.(pb.go).api_level = API_OPAQUE;',
+    })
+    const grouped = 'syntax = "proto2"; message A { oneof o { group G = 1 {} } }'
+    assert.match(
+      mistakeOf(() => compile({ 'a.proto': grouped })),
+      /^a.proto: a group in a oneof/,
+    )
+  })
+
+  it('takes truth values of spreadsheets, and no numbers that they have cut', () => {
+    const type = compile({ 'a.proto': proto3('message A { bool b = 1; int64 id = 2; }') }).lookupType('A')
+    assert.deepEqual([...encodeMessage(library, type, { b: 'TRUE' })], [8, 1])
+    assert.match(
+      mistakeOf(() => encodeMessage(library, type, { id: '1.23457E+18' })),
+      /^A.id: has lost digits/,
+    )
+  })
+
   it('needs no files for well-known types, nor for options of gateways and validators', () => {
     const names = ['api', 'type', 'descriptor', 'any', 'source_context', 'empty'].map(
       (name) => `google/protobuf/${name}`,

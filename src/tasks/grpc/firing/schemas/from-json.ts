@@ -126,7 +126,11 @@ class Fitting {
         suggestion(value, Object.keys(resolvedType.values)),
       )
     }
-    if (type === 'bool' && (value === 'true' || value === 'false')) return value === 'true'
+    // Spreadsheets write TRUE, and cut long numbers to 1.23457E+18.
+    if (type === 'bool' && /^(true|false)$/i.test(value)) return value.toLowerCase() === 'true'
+    if (type.endsWith('64') && /^-?\d\.\d{1,5}E\+[1-9]\d$/.test(value)) {
+      throw new Misfit(`${nameOf(field)}: has lost digits, as in a spreadsheet`, 'write all of its digits')
+    }
     if (type === 'bytes' && (!BASE64.test(value) || value.length % 4 === 1)) {
       throw new Misfit(`${nameOf(field)}: not base64`, 'write bytes in base64; of a text: {{base64(name)}}')
     }

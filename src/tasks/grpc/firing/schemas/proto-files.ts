@@ -12,9 +12,10 @@ import { declaredIn, type Library, mistake, type Root } from './library.ts'
 const BUNDLED = /^google\/protobuf\/(api|descriptor|source_context|type)\.proto$/
 
 /** Imported for their options, which say nothing of what is sent. */
-const OF_OPTIONS = /^(google\/api|(buf\/)?validate|protoc-gen-\w+\/options|gnostic|(.*\/)?gogoproto)\//
+const OF_OPTIONS =
+  /^(google\/api|(buf\/)?validate|protoc-gen-\w+\/options|gnostic|(.*\/)?gogoproto)\/|^google\/protobuf\/\w+_features\.proto$/
 
-const MEND = 'mend the file; protoc or buf may say more'
+const MEND = 'mend the file; if protoc or buf takes it, give the descriptor set that they make of it'
 
 /** @throws VajraError `TASK_SETUP_FAILED`, with file and line */
 export function compileFiles(
@@ -27,13 +28,24 @@ export function compileFiles(
   for (const file of protos) {
     const octets = files.get(file)
     if (octets === undefined) throw mistake(`${file} has not come with the suite`, 'submit the suite with its files')
-    if (file.endsWith('.proto')) texts.set(posix.normalize(file), new TextDecoder().decode(octets))
+    if (/\.proto$/i.test(file)) texts.set(posix.normalize(withSlashes(file)), sourceOf(octets))
     else sets.set(file, octets)
   }
   const described = [...sets].flatMap(([file, octets]) => filesOfSet(library, file, octets))
   const root = described.length > 0 ? rootOfDescriptors(library, described) : new library.core.Root()
-  new Compiler(library, root, texts, importPaths).compile()
+  new Compiler(library, root, texts, importPaths.map(withSlashes)).compile()
   return root
+}
+
+const withSlashes = (path: string): string => path.replaceAll(/\\+/g, '/')
+
+/** Also as Windows saves and types it. Octets that are no UTF-8 are let pass: they stand in comments. */
+function sourceOf(octets: Uint8Array): string {
+  const [first, second] = octets
+  const isLittle = (first === 0xff && second === 0xfe) || second === 0
+  const isBig = (first === 0xfe && second === 0xff) || (first === 0 && octets[2] === 0)
+  const text = new TextDecoder(isLittle ? 'utf-16le' : isBig ? 'utf-16be' : 'utf-8').decode(octets)
+  return text.replaceAll(/\r\n?/g, '\n').replaceAll(/^[ \t]*import\b[ \w]*"[^"\n]*"/gm, withSlashes)
 }
 
 export interface DescribedFile {
@@ -106,6 +118,10 @@ class Compiler {
     } catch (thrown) {
       if (thrown instanceof VajraError) throw thrown
       const [, what = messageOf(thrown), line] = /^(.*) \((?:.*, )?line (\d+)\)$/s.exec(messageOf(thrown)) ?? []
+      if (what === 'field must be a Field') {
+        const hint = 'give a descriptor set in its place: `protoc --include_imports -o` or `buf build -o`'
+        throw mistake(`${file}: a group in a oneof cannot be read from a .proto file`, hint)
+      }
       // What is declared twice is told by its name or number alone.
       const word = /^duplicate (?:name '(\w+)'|id (\d+))/.exec(what)
       const place = line === undefined ? this.#placeOf(file, word?.[1] ?? word?.[2], true) : `${file}:${line}`
