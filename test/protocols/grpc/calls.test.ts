@@ -143,6 +143,13 @@ describe('grpc, at grpc-go', function () {
     assert.equal(json(await call('Up', { message: { text: 'x'.repeat(10_000) }, repeat: 1000 })).number, 1000)
   })
 
+  it('takes a status whose message begins or ends with a blank', async () => {
+    for (const replies of [0, 1]) {
+      const fired = await call('Down', { message: { replies, code: 5, text: ' no such user: ' } })
+      assert.deepEqual([fired.kind, json(fired).error.message], ['grpc_not_found', ' no such user: '])
+    }
+  })
+
   it('stops sending when the server has ended the call', async () => {
     assert.equal((await call('Up', { message: { code: 8 }, repeat: 1_000_000_000 })).kind, 'grpc_resource_exhausted')
   })

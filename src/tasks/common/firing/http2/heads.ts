@@ -42,17 +42,28 @@ export interface ResponseHead {
 
 const NAME = /^[!#$%&'*+\-.^_`|~0-9a-z]+$/
 const BAD_VALUE = /[\0\r\n]|^[ \t]|[ \t]$/
+/** gRPC allows blanks at the ends of its message and of metadata, and its servers send them. */
+const BAD_IN_GRPC = /[\0\r\n]/
+
+function isOfGrpc(fields: readonly string[]): boolean {
+  return fields.some(
+    (name, at) =>
+      at % 2 === 0 &&
+      (name === 'grpc-status' || (name === 'content-type' && fields[at + 1]!.startsWith('application/grpc'))),
+  )
+}
 
 export function readHead(all: readonly string[]): ResponseHead {
   const hasStatus = all[0] === ':status'
   const fields = hasStatus ? all.slice(2) : all
   let flaw = hasStatus && !/^[1-9]\d\d$/.test(all[1]!) ? 'status' : null
   let contentLength = -1
+  const badValue = isOfGrpc(fields) ? BAD_IN_GRPC : BAD_VALUE
   for (let at = 0; at < fields.length && flaw === null; at += 2) {
     const name = fields[at]!
     const value = fields[at + 1]!
     if (!NAME.test(name)) flaw = 'field name'
-    else if (BAD_VALUE.test(value)) flaw = 'field value'
+    else if (badValue.test(value)) flaw = 'field value'
     else if (OF_CONNECTION.has(name)) flaw = name
     else if (name === 'content-length') {
       if (!/^\d{1,15}$/.test(value) || (contentLength >= 0 && contentLength !== Number(value))) flaw = name
