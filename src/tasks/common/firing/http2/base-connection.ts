@@ -137,6 +137,7 @@ export abstract class BaseConnection implements LinkEvents, Carrier {
   cancel(stream: Http2Stream): void {
     // The way may be lost without a word; then all that follows would be lost on it too.
     if (this.silentSince > 0 && performance.now() - this.silentSince >= STANDSTILL_MS) this.isRetired = true
+    if (stream.status >= 0) this.isProven = true
     this.#remove(stream, CANCEL)
   }
 

@@ -88,7 +88,8 @@ export class Http2Pool implements ConnectionOwner, TurnWork {
 
   /** Whether streams that are submitted now wait for a connection to be opened, and not for room on one. */
   get isConnecting(): boolean {
-    return this.#usable.size === 0 || this.#opening > 0
+    const toUse = this.#options.connections === undefined ? this.#roomy : this.#usable
+    return toUse.size === 0 || this.#opening > 0
   }
 
   /** What a stream counts as whose time is up while it waits. */
@@ -205,8 +206,11 @@ export class Http2Pool implements ConnectionOwner, TurnWork {
     if (this.#waiting === 0) connection.times = null
     this.#usable.add(connection)
     this.changed(connection)
+    if (this.#expected === 0) this.#toWarm = 0
     this.#attempted()
     this.#wake()
+    // Those who waited may all find room elsewhere in this turn: then it is as one that was opened ahead.
+    if (this.#hasRoom(connection)) atEndOfTurn({ endOfTurn: () => (connection.times = null) })
   }
 
   #attempted(): void {
@@ -243,6 +247,8 @@ export class Http2Pool implements ConnectionOwner, TurnWork {
     // One that was opened ahead and never needed may well be ended by the server.
     else if (!connection.wasOpened || connection.lastId > 0 || connection.times !== null)
       this.#slowDown({ kind, cause })
+    // It is replaced though nobody waits, and the next may fare the same.
+    else if (this.#options.connections !== undefined && this.#usable.size > 0) this.#slowDown(this.failure)
     // One that ends before its first stream is as good as none: nobody is to wait for the next, and the next.
     const wasRefused = !connection.wasOpened || (connection.lastId < 0 && connection.times !== null)
     if (wasRefused) this.#toWarm = 0
@@ -257,7 +263,7 @@ export class Http2Pool implements ConnectionOwner, TurnWork {
   }
 
   /** Many at once count as one. */
-  #slowDown(failure: Hindrance): void {
+  #slowDown(failure: Hindrance | null): void {
     const now = performance.now()
     this.failure = failure
     if (now < this.#notBefore) return
