@@ -110,7 +110,7 @@ export class GrpcStep implements TypedInstance<GrpcParameters> {
     if (this.#known !== undefined) return this.#call(execution, this.#known)
     execution.waiting()
     this.#learning ??= this.#learn(execution.parameters.headers)
-    return this.#learning.then((known) => this.#call(execution, known))
+    return this.#learning.then((known) => this.#call(execution, known, true))
   }
 
   async #learn(metadata: Metadata): Promise<Known> {
@@ -125,7 +125,11 @@ export class GrpcStep implements TypedInstance<GrpcParameters> {
     }
   }
 
-  #call(execution: TaskExecution<GrpcParameters>, { method, plan, frames: constant }: Known): Promise<TaskResult> {
+  #call(
+    execution: TaskExecution<GrpcParameters>,
+    { method, plan, frames: constant }: Known,
+    hasWaited = false,
+  ): Promise<TaskResult> {
     let frames: readonly Uint8Array[]
     let head: RequestHead
     try {
@@ -138,7 +142,7 @@ export class GrpcStep implements TypedInstance<GrpcParameters> {
     }
     return new Promise((resolve) => {
       const done = (call: Call): void => resolve(resultOf(call, method, execution.wantsData))
-      new Call(plan, execution, head, frames, done).start(this.#channel.pool)
+      new Call(plan, execution, head, frames, done).start(this.#channel.pool, hasWaited)
     })
   }
 

@@ -11,13 +11,18 @@ const FILES = { 'a.proto': 'syntax = "proto3"; message A { string a = 1; } servi
 const GOOD = framed(Buffer.from('\n\x01a'), false)
 const GRPC = { ':status': 200, 'content-type': 'application/grpc+proto' }
 
-async function callAt(server: Server, keys: object = { proto: { file: 'a.proto' } }, path = ''): Promise<Fired> {
+async function callAt(
+  server: Server,
+  keys: object = { proto: { file: 'a.proto' } },
+  path = '',
+  user = 0,
+): Promise<Fired> {
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const url = `grpc://127.0.0.1:${(server.address() as AddressInfo).port}${path}`
   let steps: Steps | undefined
   try {
     steps = await Steps.open([{ grpc: { url, method: 'S/Get', ...keys } }], {}, FILES)
-    return await steps.fire(0, { user: 0 })
+    return await steps.fire(0, { user })
   } finally {
     await steps?.close()
     server.close()
@@ -120,6 +125,22 @@ describe('grpc, at servers that do wrong', () => {
       })
     })
     assert.equal((await callAt(server, {})).body, '{"a":"a"}')
+  })
+
+  it('holds back a call of an open load that has waited for the types through a standstill', async () => {
+    const { core, descriptor } = await loadLibrary()
+    const service = [{ name: 'S', method: [{ name: 'Get', inputType: '.A', outputType: '.A' }] }]
+    const file = descriptor.FileDescriptorProto.encode({ name: 'a.proto', messageType: [{ name: 'A' }], service })
+    const told = core.Writer.create().uint32(0x22).fork().uint32(0x0a).bytes(file.finish()).ldelim().finish()
+    let asked = 0
+    const server = serving((stream) => {
+      if (++asked === 1) return stream.close(constants.NGHTTP2_REFUSED_STREAM)
+      const later = performance.now() + 3000
+      performance.now = () => later
+      answering(framed(told, false))(stream)
+    })
+    const fired = await callAt(server, {}, '', -1).finally(() => Reflect.deleteProperty(performance, 'now'))
+    assert.deepEqual([fired.kind, fired.cause, fired.left, asked], ['connect_timeout', 'HELD_BACK', false, 2])
   })
 
   it('fails the set-up where reflection tells what is no descriptor', async () => {

@@ -77,8 +77,9 @@ export class Call implements StreamListener, MessageTaker {
     this.#done = done
   }
 
-  start(pool: Http2Pool): void {
-    this.#caller.waiting(pool.isConnecting ? 'connection' : 'turn')
+  /** @param hasWaited for the server, to tell its types: that may have been a standstill */
+  start(pool: Http2Pool, hasWaited = false): void {
+    this.#caller.waiting(hasWaited || pool.isConnecting ? 'connection' : 'turn')
     pool.submit(this.stream)
     this.#caller.onAbort(() => this.#close())
   }
