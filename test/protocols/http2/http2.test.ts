@@ -107,6 +107,8 @@ describe('HTTP/2 at nginx', () => {
     assert.match(await last({ url: secure, version: 2, tls }), /^PASS .*over HTTP\/2/)
     assert.match(await last({ url: older, version: 2, tls }), /^FAIL .*does not offer HTTP\/2/)
     assert.match(await last({ url: secure.replace('https', 'http'), version: 2 }), /^FAIL .*write https:/)
+    // nginx logs that one after it has answered, and the line is not to fall to the next test.
+    await logged(1)
   })
 
   it('is spoken by `vajra quick --http2`', async () => {
