@@ -5,6 +5,12 @@ import type { Command, Redis } from 'ioredis'
 import { errorKind } from '../../common/firing/connecting/error-kind.ts'
 import { Failure } from '../../common/firing/protocol/failures.ts'
 import { optionalPackage } from '../../common/firing/protocol/optional-package.ts'
+import { AnswerGuard, notRedis } from './answer-guard.ts'
+
+/** Commands that nobody waits for any more, and that the server has yet to answer. */
+const MOST_GIVEN_UP = 1000
+/** Characters by which a password is known where a server repeats it. */
+const PASSWORD_BEGINNING = 8
 
 export type Library = { readonly Redis: typeof Redis; readonly Command: typeof Command }
 
@@ -34,6 +40,13 @@ export class Refusal extends Failure {
   }
 }
 
+/** How far a connection was when the commands of an execution had been handed to it. */
+export interface Mark {
+  readonly answers: number
+  readonly commands: number
+  readonly handed: number
+}
+
 export class Connection {
   readonly client: Redis
   readonly #library: Library
@@ -41,7 +54,13 @@ export class Connection {
   onEnd: (() => void) | undefined
   /** How many answers it has had since it was opened. */
   answers = 0
+  #commands = 0
+  /** All that the socket was given, as `writableLength` counts; `bytesWritten` walks through what it holds. */
+  #handed = 0
+  /** Numbers of the last commands of executions that were given up. */
+  #givenUp: number[] = []
   #error: unknown
+  #subscribing: Command | undefined
   #isOpen = false
   #isCorked = false
   #counted = { sent: 0, received: 0 }
@@ -60,6 +79,34 @@ export class Connection {
     })
     this.client.on('error', (error: unknown) => this.close(error))
     this.client.once('end', () => this.close())
+    this.client.once('connect', () => this.#guard())
+  }
+
+  /** Before anything is read. */
+  #guard(): void {
+    const { stream, dataHandler } = this.client as unknown as { stream: Redis['stream']; dataHandler: object }
+    const [read] = stream.listeners('data')
+    const guard = new AnswerGuard()
+    stream.removeAllListeners('data').on('data', (chunk: Buffer) => {
+      const count = guard.pass(chunk)
+      if (count > 0) read!(count === chunk.length ? chunk : chunk.subarray(0, count))
+      if (guard.fault !== undefined) this.close(guard.fault)
+    })
+    // Its own throws where nobody can catch it, for an answer that it does not expect, and that ends the thread.
+    const dispatch = (handle: () => void): void => {
+      try {
+        if (!stream.destroyed) handle()
+      } catch {
+        this.#lost()
+      }
+    }
+    Object.assign(dataHandler, { dispatch })
+  }
+
+  /** The library may have taken a command from its queue, which it would never settle. */
+  #lost(): void {
+    this.close(notRedis())
+    this.#subscribing?.reject(notRedis())
   }
 
   get isOpen(): boolean {
@@ -71,12 +118,14 @@ export class Connection {
     const timer = setTimeout(() => this.close(new Failure('connect_timeout', '')), timeoutMs)
     try {
       await this.client.connect().catch((thrown: unknown) => Promise.reject(this.#failure(thrown)))
-      if (login.length > 0) await this.ask('auth', ...login)
+      if (login.length > 0) await this.ask('auth', ...login).catch((thrown) => withoutPassword(thrown, login.at(-1)!))
       if (database > 0) await this.ask('select', String(database))
       // A user who may not PING is logged in all the same.
-      if (login.length === 0 && database === 0) await this.ask('ping').catch(unlessForbidden)
+      if (login.length === 0 && database === 0) await this.ask('ping').then(unlessPong, unlessForbidden)
+      if (this.#error !== undefined) throw this.failure
       this.#isOpen = this.client.status === 'ready'
       this.answers = 0
+      this.#commands = 0
       this.takeBytes()
       return this
     } catch (thrown) {
@@ -99,8 +148,33 @@ export class Connection {
       stream.cork()
       queueMicrotask(() => process.nextTick(this.#uncork))
     }
+    const held = stream.writableLength
     this.client.sendCommand(command)
+    this.#commands++
+    this.#handed += stream.writableLength - held
     return command.promise.then(this.#answered, this.#rejected)
+  }
+
+  subscribe(command: Command): Promise<unknown> {
+    this.#subscribing = command
+    return this.send(command)
+  }
+
+  get mark(): Mark {
+    return { answers: this.answers, commands: this.#commands, handed: this.#handed }
+  }
+
+  /**
+   * Nobody waits for the commands before the mark any more. It is ended where they would still be written, and where all
+   * that follows would pile up: behind a server that is silent, or slower than its load.
+   */
+  giveUp({ answers, commands, handed }: Mark): void {
+    if (this.answers >= commands || !this.#isOpen) return
+    const isUnwritten = this.#handed - this.client.stream.writableLength < handed
+    if (this.#givenUp.push(commands) > MOST_GIVEN_UP) this.#givenUp = this.#givenUp.filter((one) => one > this.answers)
+    if (this.answers === answers || isUnwritten || this.#givenUp.length > MOST_GIVEN_UP) {
+      this.close(new Failure('timeout', 'another command on its connection got no answer in time'))
+    }
   }
 
   readonly #uncork = (): void => {
@@ -128,7 +202,7 @@ export class Connection {
     const error = this.#error ?? thrown
     if (error instanceof Failure || errorKind(error) !== 'other') return error
     const isEnd = error === undefined || /Connection is closed|isn't writeable|aborted/.test(String(error))
-    return isEnd ? new Failure('closed', '') : new Failure('protocol', 'REDIS_NOT_REDIS')
+    return isEnd ? new Failure('closed', '') : notRedis()
   }
 
   /** Octets since this was last asked: over all executions they add up to what went over the connection. */
@@ -149,6 +223,16 @@ export class Connection {
     this.client.stream?.destroy()
     onEnd?.()
   }
+}
+
+/** Causes are cleared of whole credentials, but this one may have been cut short, here or by the server. */
+function withoutPassword(thrown: unknown, password: string): never {
+  const at = thrown instanceof Refusal ? thrown.text.indexOf(password.slice(0, PASSWORD_BEGINNING)) : -1
+  throw at > 0 && password.length > PASSWORD_BEGINNING ? new Refusal((thrown as Refusal).text.slice(0, at)) : thrown
+}
+
+function unlessPong(answer: unknown): void {
+  if (answer !== 'PONG') throw notRedis()
 }
 
 function unlessForbidden(thrown: unknown): void {

@@ -7,6 +7,7 @@ import { Failure } from '../../common/firing/protocol/failures.ts'
 import type { ProtocolContext } from '../../common/firing/protocol/protocol.ts'
 import type { TaskAnswer, TaskExecution, TaskResult, TypedInstance } from '../../sdk.ts'
 import type { RedisParameters, Words } from '../language/redis-parameters.ts'
+import { notRedis } from './answer-guard.ts'
 import { Connection, type Library, loadLibrary, Refusal } from './connection.ts'
 import type { Server } from './server.ts'
 import { Servers } from './servers.ts'
@@ -113,12 +114,15 @@ export class RedisStep implements TypedInstance<RedisParameters> {
     })
     const connections = found.every((one) => one instanceof Connection) ? found : await Promise.all(found)
     if (!execution.sending()) return GIVEN_UP
-    const heard = connections.map(({ answers }) => answers)
-    execution.onAbort(() => {
-      // On one that is silent, or held up by this, all that follows would pile up.
-      for (const [at, one] of connections.entries()) if (effect !== null || one.answers === heard[at]) one.close()
-    })
     const sent = commands.map((command, at) => (connections[at] ?? connections[0]!).send(command))
+    const used = connections.length === 1 ? connections : [...new Set(connections)]
+    const marks = used.map(({ mark }) => mark)
+    execution.onAbort(() => {
+      for (const [at, one] of used.entries()) {
+        if (effect === null) one.giveUp(marks[at]!)
+        else one.close()
+      }
+    })
     if (form === 'command') return resultOf({ data: await sent[0] }, connections)
     const settled = await Promise.allSettled(sent)
     const answers = settled.map((one) => {
@@ -165,7 +169,7 @@ export class RedisStep implements TypedInstance<RedisParameters> {
         execution.keep(key, subscription, ({ connection }) => connection.close())
       }
       if (!execution.sending()) return GIVEN_UP
-      await subscription.connection.send(command)
+      await subscription.connection.subscribe(command)
     } else if (subscription === undefined) {
       execution.waiting()
       throw new Failure('not_subscribed', 'REDIS_NOT_SUBSCRIBED')
@@ -182,7 +186,8 @@ export class RedisStep implements TypedInstance<RedisParameters> {
 /** The answer of EXEC: nothing where a watched key was changed, and errors of single commands among the others. */
 function executed(answer: unknown): unknown {
   if (answer === null) throw new Failure('redis_aborted', 'a watched key was changed')
-  const error = (answer as unknown[]).find((one) => one instanceof Error)
+  if (!Array.isArray(answer)) throw notRedis()
+  const error = answer.find((one) => one instanceof Error)
   if (error !== undefined) throw new Refusal((error as Error).message)
   return answer
 }

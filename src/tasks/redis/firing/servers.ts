@@ -1,16 +1,28 @@
 /** Which server a key is at: the one of the URL, or the one of a cluster that has its slot. */
 
 import { isIP } from 'node:net'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { Failure } from '../../common/firing/protocol/failures.ts'
+import { notRedis } from './answer-guard.ts'
 import { type Library, Refusal, type Way } from './connection.ts'
 import { Server } from './server.ts'
 
 const SLOTS = 16_384
 /** The cluster is asked for its slots no more often, in milliseconds. */
 const REFRESH_MS = 500
+/** The same while none are known, and executions wait for them. */
+const RETRY_MS = 100
 
 /** As `CLUSTER SLOTS` tells them: first and last, and the primary. */
 type Range = readonly [from: number, to: number, primary: readonly [host: string | null, port: number]]
+
+function isRange(range: unknown): range is Range {
+  if (!Array.isArray(range) || !Array.isArray(range[2])) return false
+  const [from, to, [host, port]] = range
+  // A name with a slash or an @ in it would be one host to the rules and another to the socket.
+  const isHost = host === null || (typeof host === 'string' && /^(\?|[\w.:-]*)$/.test(host))
+  return isHost && Number(port) >= 0 && Number(port) < 65_536 && from >= 0 && from <= to && to < SLOTS
+}
 
 export class Servers {
   readonly first: Server
@@ -64,6 +76,8 @@ export class Servers {
 
   /** Each time of another server: the first may be the one that is gone. */
   async #read(): Promise<void> {
+    const pauseMs = this.#askedAt + RETRY_MS - performance.now()
+    if (pauseMs > 0) await sleep(pauseMs)
     const all = [...this.#byAddress]
     const [address, server] = all[this.#turn++ % all.length]!
     const connection = await server.shared(0)
@@ -75,12 +89,10 @@ export class Servers {
         throw isNone ? new Failure('redis_err', 'REDIS_NO_CLUSTER') : thrown
       })
       .finally(() => clearTimeout(timer))
-    if (!Array.isArray(ranges) || !ranges.every((range) => Array.isArray(range?.[2]))) {
-      throw new Failure('protocol', 'REDIS_NOT_REDIS')
-    }
+    if (!Array.isArray(ranges) || ranges.length > SLOTS || !ranges.every(isRange)) throw notRedis()
     if (this.#isClosed) throw new Failure('closed', '')
     const holders = new Array<Server | Failure | undefined>(SLOTS).fill(undefined)
-    for (const [from, to, [host, port]] of ranges.slice(0, SLOTS) as Range[]) {
+    for (const [from, to, [host, port]] of ranges) {
       // One that does not know its own address is where it was asked.
       const at = host && host !== '?' ? host : address.replace(/:\d+$/, '')
       holders.fill(this.#serverAt(at, Number(port)), Number(from), Number(to) + 1)

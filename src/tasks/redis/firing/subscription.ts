@@ -12,6 +12,8 @@ export interface Message {
   readonly message: string
 }
 
+const lengthOf = ({ channel, message }: Message): number => channel.length + message.length
+
 export class Subscription {
   readonly connection: Connection
   readonly #messages: Message[] = []
@@ -33,7 +35,7 @@ export class Subscription {
   #heard(message: Message): void {
     if (!this.connection.isOpen) return
     this.#messages.push(message)
-    this.#characters += message.message.length
+    this.#characters += lengthOf(message)
     this.#changed?.()
     if (this.#messages.length > MOST_MESSAGES || this.#characters > MOST_CHARACTERS) {
       this.connection.close(new Failure('overflow', 'REDIS_TOO_MANY_MESSAGES'))
@@ -51,7 +53,7 @@ export class Subscription {
       giveUp()
       if (this.#messages.length < count) return reject(this.connection.failure)
       const taken = this.#messages.splice(0, count)
-      for (const { message } of taken) this.#characters -= message.length
+      for (const message of taken) this.#characters -= lengthOf(message)
       resolve(taken)
     }
     this.#changed()
