@@ -30,7 +30,8 @@ export interface MemberEvents {
 
 /** Members learn of a rebalance by their heartbeats, and all wait for the last. */
 const BEAT_MS = 250
-const PREPARE_MS = 3000
+/** As long as a log-in may take: what is produced before the ends are noted is missed. */
+const PREPARE_MS = 10_000
 const LEAVE_MS = 2000
 
 export class Membership {
@@ -113,9 +114,7 @@ export class Membership {
     const committed = numbers.length === 0 ? new Map<number, number>() : await this.#member.committed(numbers)
     if (this.#over.signal.aborted) return
     const partitions = numbers.map((number) => {
-      const [ofGroup, own] = [committed.get(number), this.#known.get(number)]
-      // A commit of its own may have been lost; the ends before the run say nothing against what the group has read.
-      const position = this.#committed.has(number) ? Math.max(ofGroup ?? 0, own ?? 0) : (ofGroup ?? own)
+      const position = positionOf(committed.get(number), this.#known.get(number), this.#committed.has(number))
       return { number, position, fetched: position, end: 0 }
     })
     for (const number of numbers) this.#committed.set(number, committed.get(number) ?? -1)
@@ -168,6 +167,14 @@ export class Membership {
     this.#over.abort()
     await within(LEAVE_MS, this.#leave())
   }
+}
+
+/**
+ * Where a member goes on in a partition; undefined where nobody knows, and `from` decides. A commit of its own may have been
+ * lost; the ends before the run say nothing against what the group has read.
+ */
+export function positionOf(ofGroup: number | undefined, own: number | undefined, hasHad: boolean): number | undefined {
+  return hasHad && ofGroup !== undefined && own !== undefined ? Math.max(ofGroup, own) : (ofGroup ?? own)
 }
 
 /** Waits for it, however it ends, and no longer than so. */
