@@ -112,7 +112,32 @@ function unpack(library: Library, compression: Compression | undefined, packed: 
   // These two can make gigabytes of a batch, and the package sets them no bound.
   if (compression === 'gzip') return gunzipSync(packed, { maxOutputLength: MOST_UNPACKED })
   if (compression === 'zstd') return zstdDecompressSync(packed, { maxOutputLength: MOST_UNPACKED })
+  if (compression === 'snappy' && snappySize(packed) > Math.min(MOST_UNPACKED, packed.length * SNAPPY_GAIN)) {
+    throw new RangeError('too large')
+  }
   const unpacked = library.compressionsAlgorithms[compression].decompressSync(packed)
   if (unpacked.length > MOST_UNPACKED) throw new RangeError('too large')
   return unpacked
+}
+
+/** No octet of snappy stands for so many. */
+const SNAPPY_GAIN = 32
+/** Java writes blocks, each behind its length, after a head of 16 octets that begins so. */
+const XERIAL = Buffer.from('\x82SNAPPY\0', 'latin1')
+
+/** What its blocks say that they hold. The package takes so much memory before it reads them, and never gives it back. */
+function snappySize(packed: Buffer): number {
+  const sizeAt = (start: number): number => {
+    let size = 0
+    for (let index = 0; index < 5; index++) {
+      const octet = packed.readUInt8(start + index)
+      size += (octet & 0x7f) * 128 ** index
+      if (octet < 0x80) return size
+    }
+    return Infinity
+  }
+  if (!packed.subarray(0, XERIAL.length).equals(XERIAL)) return sizeAt(0)
+  let size = 0
+  for (let at = 16; at < packed.length; at += 4 + packed.readUInt32BE(at)) size += sizeAt(at + 4)
+  return size
 }
