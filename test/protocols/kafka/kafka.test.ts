@@ -54,6 +54,12 @@ describe('kafka, against a real broker', function () {
     await servers?.close()
   })
 
+  // The first: a new broker has no coordinator until a group asks for one.
+  it('does not fail for a coordinator that has come since', async () => {
+    const step = { consume: await broker.topic(1), count: 2, wait: '10ms', allowEmpty: true }
+    assert.deepEqual(answerOf(await once(step)), [])
+  })
+
   it('tells each message its own partition and offset, and gives it back whole', async () => {
     const topic = await broker.topic(2)
     const message = { key: 'k{{value}}', json: { n: '{{json:value}}' }, headers: { trace: 't{{value}}' }, partition: 1 }

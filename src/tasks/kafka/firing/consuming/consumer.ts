@@ -25,15 +25,9 @@ const IDLE_MS = 30_000
 /** An execution with so much takes no more, whatever its `count`. */
 const MOST_BYTES = 16 * 1024 * 1024
 
+const OF_COORDINATOR = ['COORDINATOR_NOT_AVAILABLE', 'COORDINATOR_LOAD_IN_PROGRESS', 'NOT_COORDINATOR']
 /** What a healthy cluster says while something moves. It is told only to those who have got nothing in all their time. */
-const PASSING = [
-  'COORDINATOR_NOT_AVAILABLE',
-  'COORDINATOR_LOAD_IN_PROGRESS',
-  'NOT_COORDINATOR',
-  'LEADER_NOT_AVAILABLE',
-  'NOT_LEADER_OR_FOLLOWER',
-  'OFFSET_NOT_AVAILABLE',
-]
+const PASSING = [...OF_COORDINATOR, 'LEADER_NOT_AVAILABLE', 'NOT_LEADER_OR_FOLLOWER', 'OFFSET_NOT_AVAILABLE']
 const PASSES_MS = 1000
 
 export class Consumer {
@@ -83,6 +77,8 @@ export class Consumer {
   }
 
   #serve(connection: Connection | undefined): void {
+    // Without a connection it is the coordinator that has answered.
+    if (connection === undefined && isRefusal(this.#trouble?.thrown, ...OF_COORDINATOR)) this.#trouble = undefined
     if (!this.#hasShare) {
       this.#hasShare = true
       for (const taker of this.#takers) if (taker.execution.sending()) this.#limit(taker)
