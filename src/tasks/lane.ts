@@ -16,7 +16,7 @@ export interface PartTimes {
   readonly connecting: number
   /** The TLS handshake; 0 where none is spoken. */
   readonly tls: number
-  /** From the send to the first octet of the answer. */
+  /** From the send to the first octet of the answer; NaN, as the next, where the task does not tell them apart. */
   readonly waiting: number
   /** From there to the last. */
   readonly receiving: number

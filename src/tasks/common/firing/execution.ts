@@ -30,7 +30,7 @@ export class Execution implements TaskExecution {
   #awaited: 'connection' | 'turn' | undefined
   #waitingSince = 0
   #waitedMs = 0
-  #sentAt = 0
+  #isSent = false
   #times: ConnectTimes | undefined
   #own: KeptValues | undefined
 
@@ -66,22 +66,21 @@ export class Execution implements TaskExecution {
 
   waiting(what: 'connection' | 'turn' = 'connection'): void {
     // What has gone out once has been sent.
-    if (this.#sentAt > 0) return
+    if (this.#isSent) return
     if (this.#awaited === undefined) this.#waitingSince = performance.now()
     this.#awaited = what
   }
 
   sending(): boolean {
     if (this.isOver || this.#awaited === undefined) return !this.isOver
-    const now = performance.now()
-    const waitedMs = now - this.#waitingSince
+    const waitedMs = performance.now() - this.#waitingSince
     if (this.#awaited === 'connection' && this.user < 0 && waitedMs >= STANDSTILL_MS) {
       this.abort(failed('connect_timeout', HELD_BACK))
       return false
     }
     this.#awaited = undefined
     this.#waitedMs = waitedMs
-    this.#sentAt = now
+    this.#isSent = true
     return true
   }
 
@@ -138,14 +137,8 @@ export class Execution implements TaskExecution {
     outcome.waitedMs = this.#waitedMs
     if (this.#times !== undefined && outcome.left) {
       const { lookup = 0, connecting, tls = 0 } = this.#times
-      const waiting = this.#sentAt > 0 ? performance.now() - this.#sentAt : 0
-      outcome.times = {
-        lookup: timeOf(lookup),
-        connecting: timeOf(connecting),
-        tls: timeOf(tls),
-        waiting,
-        receiving: 0,
-      }
+      const opening = { lookup: timeOf(lookup), connecting: timeOf(connecting), tls: timeOf(tls) }
+      outcome.times = { ...opening, waiting: Number.NaN, receiving: Number.NaN }
     }
     return ending
   }

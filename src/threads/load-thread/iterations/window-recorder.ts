@@ -124,7 +124,9 @@ export class WindowRecorder {
 
   #recordParts(times: PartTimes): void {
     this.#parts ??= PARTS.map(() => Histogram.forSecond())
-    for (const [index, part] of PARTS.entries()) this.#parts[index]!.record(times[part] * MICROS)
+    for (const [index, part] of PARTS.entries()) {
+      if (!Number.isNaN(times[part])) this.#parts[index]!.record(times[part] * MICROS)
+    }
   }
 
   #timeFailure(latency: number, service: number): void {

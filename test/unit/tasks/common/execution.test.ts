@@ -31,7 +31,7 @@ describe('an execution of a task with connections', () => {
     const { left, waitedMs, times } = ended[0]!.outcome
     assert.deepEqual(
       [left, waitedMs, times],
-      [true, 30, { lookup: 0, connecting: 20, tls: 0, waiting: 5, receiving: 0 }],
+      [true, 30, { lookup: 0, connecting: 20, tls: 0, waiting: Number.NaN, receiving: Number.NaN }],
     )
   })
 
