@@ -20,13 +20,21 @@ export class Deadline {
   /** The outcome of a promise, or `late` when it has none within a time, or within what is left. */
   async within<T>(promise: Promise<T>, ms: number, late: () => T): Promise<T> {
     let timer: NodeJS.Timeout | undefined
+    let last: NodeJS.Immediate | undefined
     const over = new Promise<T>((resolve) => {
-      timer = setTimeout(() => resolve(late()), Math.min(ms, this.leftMs))
+      // After the thread was held up, timers come before what has arrived meanwhile.
+      timer = setTimeout(
+        () => {
+          last = setImmediate(() => resolve(late()))
+        },
+        Math.min(ms, this.leftMs),
+      )
     })
     try {
       return await Promise.race([promise, over])
     } finally {
       clearTimeout(timer)
+      clearImmediate(last)
     }
   }
 }

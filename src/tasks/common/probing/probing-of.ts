@@ -63,6 +63,8 @@ async function ask<Parameters extends Endpoint>(
       if (thrown instanceof VajraError) throw thrown
       return connectionFailure(thrown)
     })
+    // A connection was just made: it may be this thread that is slow, as it loads clients.
+    if (!result.ok && result.kind === 'connect_timeout') return failed('TIMEOUT')
     if (!result.ok) return failed(result.error || result.kind)
     return { ok: true, ms: performance.now() - begin, said: shown(result.data ?? 'answers') }
   }

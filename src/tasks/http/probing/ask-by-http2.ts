@@ -35,7 +35,12 @@ export function askByHttp2(pool: Http2Pool, request: PreparedRequest): Promise<A
       ended({ status }) {
         resolve({ status, ms: performance.now() - begin, closes: false, version: 2, ...(leadsTo && { leadsTo }) })
       },
-      failed: (_, kind, cause) => resolve({ ok: false, ms: performance.now() - begin, code: cause ?? kind }),
+      failed: (_, kind, cause) =>
+        resolve({
+          ok: false,
+          ms: performance.now() - begin,
+          code: cause ?? (kind.endsWith('timeout') ? 'TIMEOUT' : kind),
+        }),
     })
     stream.isBodiless = method === 'HEAD'
     pool.submit(stream)
