@@ -21,6 +21,7 @@ import type { PlacedShapedAuth } from '../suite/contents/auth-spec.ts'
 import type { PlacedRawConnection } from '../suite/contents/connection-rules.ts'
 import type { PlacedConnection } from '../suite/contents/connection-spec.ts'
 import type { AnswerPart } from '../suite/contents/journey-spec.ts'
+import type { MeasureUnit } from '../suite/contents/measure-units.ts'
 import type { Synonyms } from '../suite/notation/suggest.ts'
 import type { PlacedText } from '../suite/templates/placed-text.ts'
 
@@ -79,8 +80,8 @@ export interface TaskLanguage<Written = unknown, Parameters extends object = obj
   readonly hasCodes?: boolean
   /** Whether a task of users' own with its name takes its place: there were such before it came with the program. */
   readonly givesWay?: boolean
-  /** Whether its executions measure metrics that it names itself. */
-  readonly measures?: boolean
+  /** What its executions measure, by the names that thresholds have for them. */
+  readonly metrics?: Readonly<Record<string, MeasureUnit>>
   /** Whether it sends the credentials that an `auth` around it gives. */
   readonly takesAuth?: boolean
   /** What may send its requests, where there is a choice that reports are to name. */
@@ -124,6 +125,8 @@ export interface TaskLanguage<Written = unknown, Parameters extends object = obj
    * Without it, all of its parameters.
    */
   credentialsOf?(parameters: Parameters): unknown
+  /** Whether it waits for what others send, in their own time: a long wait is then no target that stands still. */
+  listens?(parameters: Parameters): boolean
   /** One of `drivers`. */
   driverOf?(parameters: Parameters): string | undefined
   /** Words for the `cause` of a failed execution; undefined where there are none. */

@@ -195,10 +195,14 @@ function scenarioReport(
     totals: totalsOf(measured),
     warmup: { sent, succeeded, failed, dropped },
     ...(iterations === null ? {} : { iterations: totalsOf(iterations) }),
-    ...(stalled === null ? {} : { stalled }),
+    ...(stalled === null || listens(scenario) ? {} : { stalled }),
     ...(groups.length === 0 ? {} : { groups }),
     ...(checks.length === 0 ? {} : { checks }),
   }
+}
+
+function listens({ steps }: Scenario): boolean {
+  return steps.some(({ task }) => builtinLanguageOf(task)?.listens?.(task.parameters) === true)
 }
 
 function isInsecure({ steps }: Scenario): boolean {

@@ -7,7 +7,6 @@ import type { Suite } from '../../suite/contents/spec.ts'
 import { isMap, type RawMap } from '../../suite/notation/raw.ts'
 import { formatPath, oneOf, show } from '../../suite/notation/show.ts'
 import { closest, meantBy, wordsFor } from '../../suite/notation/suggest.ts'
-import { givesNames } from '../windows/code-names.ts'
 import { parseThreshold, parseThresholdExpression } from './threshold.ts'
 import { METRICS } from './threshold-metrics.ts'
 import { measureOf } from './threshold-plan.ts'
@@ -101,13 +100,16 @@ function ownProblems(selector: MetricSelector, suite: Suite, written: string, pa
   }
   if (selector.metric !== 'measure') return []
   const names = suite.scenarios.flatMap(({ steps }) => steps.flatMap(({ measure = [] }) => measure))
-  const known = [...new Set(names.map(({ name }) => name))]
+  const ofTasks = suite.scenarios.flatMap(({ steps }) =>
+    steps.flatMap(({ metrics = {} }) => Object.entries(metrics).map(([name, unit]) => ({ name, unit }))),
+  )
+  const known = [...new Set([...names, ...ofTasks].map(({ name }) => name))]
   const hint =
     known.length === 0 ? 'steps measure with `measure: { queue: "json:$.queue" }`' : `it measures ${oneOf(known)}`
   if (selector.own === undefined) return [{ path, message: 'measure does not say which: measure:NAME', hint }]
-  const measure = measureOf(selector, suite)
+  const measure = measureOf(selector, suite) ?? ofTasks.find(({ name }) => name === selector.own)
   if (measure === undefined) {
-    if (suite.scenarios.some(givesNames)) return []
+    if (hasCode(suite)) return []
     const near = closest(selector.own, known)
     const guess = near === undefined ? '' : `, did you mean \`measure:${near}\`?`
     return [{ path, message: `${selector.own}: the suite measures nothing of this name${guess}`, hint }]
@@ -139,9 +141,14 @@ function unknownNames(selector: MetricSelector, suite: Suite, path: string): Pro
   return [{ path, message, hint: 'all that is in braces must hold; leave something out' }]
 }
 
-function isOfCode({ key }: Filter, { scenarios }: Suite): boolean {
-  if (key === 'check') return scenarios.some(({ needs }) => needs !== undefined)
-  return key === 'step' && scenarios.some(({ steps }) => steps.some(({ calls }) => calls === true))
+/** Code of users may give any name. */
+function hasCode({ scenarios }: Suite): boolean {
+  return scenarios.some(({ needs }) => needs !== undefined)
+}
+
+function isOfCode({ key }: Filter, suite: Suite): boolean {
+  if (key === 'check') return hasCode(suite)
+  return key === 'step' && suite.scenarios.some(({ steps }) => steps.some(({ calls }) => calls === true))
 }
 
 /** What a key may select; null for one that is neither a key nor a tag. */

@@ -35,7 +35,7 @@ export function metricKey(name: string, unit: MeasureUnit | null): string {
 
 /** Whether a scenario runs code of users, which may give names, or a task that names its metrics. */
 export function givesNames({ needs, steps }: Scenario): boolean {
-  return needs !== undefined || steps.some(({ calls, namesMetrics }) => calls === true || namesMetrics === true)
+  return needs !== undefined || steps.some(({ calls, metrics }) => calls === true || metrics !== undefined)
 }
 
 /** How many names of one kind a scenario has room for. */

@@ -153,7 +153,7 @@ class JourneyBuilder {
       ...(entry.until === undefined ? {} : { until: buildUntil(entry.until) }),
       ...(entry.retry === undefined ? {} : { retry: buildRetry(entry.retry) }),
       think: buildPause(entry.think ?? around.think),
-      ...(language?.measures === true && { namesMetrics: true as const }),
+      ...(language?.metrics && { metrics: language.metrics }),
       ...(type === CODE_TASK && { calls: true as const }),
     }
     if (language?.hasHops?.(parameters as TaskSpec['parameters']) !== true) this.#steps.push(step)

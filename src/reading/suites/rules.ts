@@ -63,7 +63,8 @@ export function ruleProblems(document: unknown, tasks: TaskLanguages, files: rea
   problems.push(...storeProblems(document), ...measureProblems(document))
   problems.push(...nameProblems(scenarios), ...sequenceProblems(document.mode, scenarios))
   if (isMap(document.thresholds))
-    problems.push(...thresholdProblems(document.thresholds, namesIn(scenarios), measureNames(document)))
+    const ofTasks = [...tasks.values()].flatMap(({ metrics = {} }) => Object.keys(metrics))
+    problems.push(...thresholdProblems(document.thresholds, namesIn(scenarios), [...measureNames(document), ...ofTasks]))
   return problems
 }
 

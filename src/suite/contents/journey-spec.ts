@@ -147,8 +147,8 @@ export interface Step {
   readonly hopsOf?: number
   /** It is code, and no request itself: each call that it makes is counted as a step, by a name known only then. */
   readonly calls?: true
-  /** Its task measures metrics that it names itself. */
-  readonly namesMetrics?: true
+  /** What its task measures by itself: units by name. */
+  readonly metrics?: Readonly<Record<string, MeasureUnit>>
 }
 
 /** A condition of a group, asked before each round of it. */

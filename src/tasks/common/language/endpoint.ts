@@ -106,7 +106,6 @@ type WithHeaders = Endpoint & { readonly headers?: Readonly<Record<string, strin
 export const endpointLanguage = {
   takesAuth: true,
   givesWay: true,
-  measures: true,
   filesOf: (raw, path) => (isMap(raw) ? authorityFiles(raw, path) : []),
   targetsOf: ({ origin, auth, proxy, socket }) => [
     socket === undefined ? origin : `unix:${socket}`,

@@ -25,6 +25,8 @@ export const language = {
   category: 'network',
   schema,
   form: mapSchema,
+  metrics: { time_to_first_event: 'ms', time_between_events: 'ms', events: 'count', reconnects: 'count' },
+  listens: () => true,
   answers: ['json', 'regex', 'body', 'status', 'header', 'cookie'],
   templates: { keys: ['url', 'headers', 'json', 'body', 'receive', 'lastEventId'], textsOf },
   otherWords: wordsFor('sse eventSource eventsource', 'events'),

@@ -24,6 +24,13 @@ export const language = {
   description: 'Calls a method of a gRPC server: unary, or with a stream in either direction or both.',
   category: 'network',
   schema: grpcSchema,
+  metrics: {
+    grpc_first_message: 'ms',
+    grpc_between_messages: 'ms',
+    grpc_round_trip: 'ms',
+    grpc_messages_sent: 'count',
+    grpc_messages_received: 'count',
+  },
   answers: ['json', 'header', 'regex', 'status', 'body'],
   hasCodes: true,
   templates: { keys: ['message', 'messages', 'metadata'], textsOf },

@@ -33,6 +33,8 @@ export const language = {
   description: 'Produces a message to a topic of Kafka, or consumes messages in a group.',
   category: 'network',
   schema: kafkaSchema,
+  metrics: { kafka_lag: 'count', kafka_age: 'ms' },
+  listens: (parameters) => parameters.consume !== undefined,
   answers: ['json', 'header', 'regex', 'body'],
   templates: { keys: [...TEXTS, 'json', 'headers'], textsOf },
   problems: kafkaProblems,

@@ -18,7 +18,7 @@ export const language = {
   description: 'Sends commands to Redis or Valkey, or listens to channels.',
   category: 'database',
   schema: redisSchema,
-  measures: false,
+  listens: ({ receive, effect }) => receive > 0 || effect === 'blocks',
   answers: ['json', 'regex', 'body', 'header'],
   templates: {
     keys: TEMPLATED,

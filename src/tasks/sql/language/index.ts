@@ -18,6 +18,7 @@ export const language = {
   description: 'Runs a statement or a transaction on PostgreSQL, MySQL or MariaDB, and reads all rows.',
   category: 'database',
   schema: sqlSchema,
+  metrics: { sql_rows: 'count' },
   answers: ['json', 'regex', 'body'],
   templates: sqlTemplates,
   otherWords: wordsFor('postgres postgresql pg mysql mariadb jdbc database db', 'sql'),

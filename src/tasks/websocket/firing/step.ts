@@ -156,8 +156,7 @@ export class WebSocketStep implements TypedInstance<WebSocketParameters> {
     const fits = (payload: Uint8Array): boolean => this.#fits(payload, compared)
     const { inbox } = connection
     if (this.#sends || inbox === undefined) return connection.receive(fits, count, execution.wantsData)
-    const dropped = inbox.takeDropped()
-    if (dropped > 0) execution.measure('messages_dropped', dropped, 'count')
+    execution.measure('messages_dropped', inbox.takeDropped(), 'count')
     const taken = inbox.take(fits, count)
     if (taken.length === count) return Promise.resolve(taken.at(-1)!)
     return connection.receive(fits, count - taken.length, execution.wantsData)

@@ -22,6 +22,8 @@ export const language = {
   category: 'network',
   schema,
   form: mapSchema,
+  metrics: { time_to_answer: 'ms', messages: 'count', messages_dropped: 'count' },
+  listens: ({ waitMs, count, send, binary }) => waitMs > 0 || (count > 0 && (send ?? binary) === undefined),
   answers: ['json', 'regex', 'body', 'status', 'header', 'cookie'],
   templates: { keys: ['connect', 'url', 'headers', 'protocols', 'send', 'binary', 'receive'], textsOf },
   otherWords: wordsFor('ws wss webSocket websockets', 'websocket'),
