@@ -25,7 +25,7 @@ export function errorLines(page: Page, { errors, causes = {} }: Totals, title = 
     ...shown.flatMap(([kind, count]) => [
       `${page.style.bad(pad(formatCount(count), width, 'right'))}  ${printable(kind)}`,
       ...hintLines(page, kind, width),
-      ...causesOf(kind, causes).flatMap((cause) => causeLines(page, cause, width)),
+      ...causesLines(page, causesOf(kind, causes), width),
     ]),
     ...(more > 0 ? [page.style.dim(`and ${formatCount(more)} more kinds`)] : []),
   ]
@@ -46,7 +46,17 @@ function byCount(counts: Readonly<Record<string, number>>): Counted[] {
 
 function causesOf(kind: string, causes: Readonly<Record<string, number>>): Counted[] {
   const own = byCount(causes).filter(([cause]) => cause.startsWith(`${kind} `))
-  return own.slice(0, CAUSES_SHOWN).map(([cause, count]) => [cause.slice(kind.length + 1), count])
+  return own.map(([cause, count]) => [cause.slice(kind.length + 1), count])
+}
+
+function causesLines(page: Page, causes: readonly Counted[], width: number): string[] {
+  const more = causes.length - CAUSES_SHOWN
+  return [
+    ...causes.slice(0, CAUSES_SHOWN).flatMap((cause) => causeLines(page, cause, width)),
+    ...(more > 0
+      ? [indent(page.style.dim(`and ${formatCount(more)} more, which the report has as JSON`), width + 2)]
+      : []),
+  ]
 }
 
 function causeLines(page: Page, [cause, count]: Counted, width: number): string[] {

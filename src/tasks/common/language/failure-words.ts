@@ -8,7 +8,10 @@ const words = (what: string, hint: string): FailureWords => ({ what, hint })
 
 const UNTRUSTED =
   'name the authority that signed it: `tls: { ca: { file: ca.pem } }` for a file beside the suite; or `tls: { insecure: true }`'
-const NOT_TLS = words('answers with something that is not TLS', 'write http:// if the port speaks plain HTTP')
+const NOT_TLS = words(
+  'answers with something that is not TLS',
+  'write http://, or the scheme of the protocol without its s, if the port speaks no TLS',
+)
 const NO_ROUTE = words('cannot be reached from here', 'check the address, and the routes of this node')
 const NO_NAME_SERVER = words('has a name for which no name server answered', 'check the name servers of this node')
 const NO_HOST = words('has a name that does not exist', 'check the name, and that this node can look it up')
@@ -26,6 +29,10 @@ const WORDS: Readonly<Record<string, FailureWords>> = {
   HELD_BACK: words(
     'took no connections, or finished no TLS handshakes, and gave no answers for seconds; what waited was not sent on top of the load that followed',
     'look at the target, and the way to it, at that time',
+  ),
+  NOT_READY: words(
+    'has not taken a connection and its handshake in time',
+    'check the port, and whether it speaks TLS: the scheme of the URL has to say so, or not',
   ),
   NOT_ALLOWED: words('is none that this node may fire at', 'start the node with --allow-target for it too'),
   ECONNREFUSED: words('refuses connections', 'start the target, or check the port'),

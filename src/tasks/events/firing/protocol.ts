@@ -26,6 +26,7 @@ export const protocol: Protocol<EventsParameters> = {
     }
   },
   probe,
+  whenLate: () => 'SSE_NO_END',
   isLiteral: ([key]) => key === 'tests',
   shown(parameters) {
     const { method, url, headers, lastEventId } = parameters

@@ -26,6 +26,10 @@ const WORDS: Readonly<Record<string, FailureWords>> = {
     'has ended the connection in the middle of the stream',
     'check its log, and how long it and proxies in between keep connections; `reconnect` resumes it',
   ),
+  SSE_NO_END: words(
+    'has not ended the stream, nor sent what the step waits for',
+    'say when to leave a stream that goes on: `count`, `duration` or `receive`',
+  ),
   SSE_TOO_LARGE: words(
     'sends lines or events of more than a million characters',
     'have it end each event with an empty line',

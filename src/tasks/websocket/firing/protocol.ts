@@ -12,6 +12,7 @@ import { WebSocketStep } from './step.ts'
 export const protocol: Protocol<WebSocketParameters> = {
   create: (parameters, context, varying) => new WebSocketStep(parameters, context, varying),
   probe,
+  whenLate: ({ count }) => (count > 0 ? 'WS_NOTHING_FITS' : undefined),
   isLiteral: (path) => path[0] === 'tests' || path.join() === 'binary,file',
   shown(parameters) {
     const { uses, url, connection, headers, send, binary, count, ping, waitMs, close } = parameters

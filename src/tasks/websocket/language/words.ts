@@ -8,7 +8,7 @@ const words = (what: string, hint: string): FailureWords => ({ what, hint })
 const WORDS: Readonly<Record<string, FailureWords>> = {
   WS_REFUSED: words(
     'does not agree to a WebSocket',
-    'check the path, the credentials and the header `origin`, and that proxies in between pass upgrades on',
+    'check ws:// or wss://, the path, the credentials and the header `origin`, and that proxies in between pass upgrades on',
   ),
   WS_HANDSHAKE: words(
     'agrees to a WebSocket in a way that RFC 6455 does not allow',
@@ -16,6 +16,10 @@ const WORDS: Readonly<Record<string, FailureWords>> = {
   ),
   WS_SUBPROTOCOL: words('has chosen none of the subprotocols that were offered', 'check `protocols`'),
   WS_FRAME: words('sends frames that RFC 6455 does not allow', 'check the server, and proxies in between'),
+  WS_NOTHING_FITS: words(
+    'has not sent the message that the step waits for',
+    'look at what it sends: `vajra try`, with `receive: true`',
+  ),
   WS_TOO_LARGE: words('sends messages of more than 16 MiB', 'have it send smaller ones'),
   WS_CLOSED: words(
     'has closed the connection, with this code',

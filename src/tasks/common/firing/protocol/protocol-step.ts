@@ -7,7 +7,7 @@ import type { FiringContext, FiringInstance } from '../../../firing.ts'
 import type { Lane, LaneSink, StepPort } from '../../../lane.ts'
 import type { TaskExecution, TaskParameters, TypedInstance } from '../../../sdk.ts'
 import type { Endpoint } from '../../language/endpoint-spec.ts'
-import { endingOf, failed } from '../ending.ts'
+import { type Ending, endingOf, failed } from '../ending.ts'
 import type { Execution } from '../execution.ts'
 import { StepLane } from '../step-lane.ts'
 import { Surroundings } from '../surroundings.ts'
@@ -70,12 +70,7 @@ export class ProtocolStep<Parameters extends Endpoint> implements FiringInstance
       if (!execution.isOver) execution.end(endingOf(result, '', this.#redact))
     }
     const threw = (thrown: unknown): void => answered(connectionFailure(thrown))
-    execution.limit(this.#timeoutMs, () =>
-      failed(
-        execution.isUnconnected ? 'connect_timeout' : 'timeout',
-        `no result within ${formatDuration(this.#timeoutMs)}`,
-      ),
-    )
+    execution.limit(this.#timeoutMs, () => this.#late(execution))
     let result: unknown
     try {
       result = this.#instance.execute(execution as unknown as TaskExecution<Parameters>)
@@ -84,6 +79,15 @@ export class ProtocolStep<Parameters extends Endpoint> implements FiringInstance
     }
     if (result instanceof Promise) result.then(answered, threw)
     else answered(result)
+  }
+
+  #late({ isUnconnected, parameters }: Execution): Ending {
+    const within = `within ${formatDuration(this.#timeoutMs)}`
+    if (isUnconnected) return failed('connect_timeout', `NOT_READY ${within}`)
+    return failed(
+      'timeout',
+      `${this.#protocol.whenLate?.(parameters as unknown as Parameters) ?? 'no result'} ${within}`,
+    )
   }
 
   async cleanup(): Promise<void> {

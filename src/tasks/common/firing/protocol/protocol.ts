@@ -25,6 +25,8 @@ export interface Protocol<Parameters extends Endpoint = Endpoint> {
   probe(parameters: Parameters, context: ProtocolContext): Promise<TaskResult>
   /** Whether a text among the parameters is no template, though it may have braces. `auth`, `tls` and `proxy` never are. */
   isLiteral?(path: readonly (string | number)[]): boolean
+  /** The cause of an execution that was sent and has had no result in time, where there is advice: a code. */
+  whenLate?(parameters: Parameters): string | undefined
   /** What `vajra try` shows of an execution. */
   shown(parameters: Parameters): SentRequest
 }
