@@ -62,9 +62,12 @@ export function ruleProblems(document: unknown, tasks: TaskLanguages, files: rea
   problems.push(...dataProblems(document, files))
   problems.push(...storeProblems(document), ...measureProblems(document))
   problems.push(...nameProblems(scenarios), ...sequenceProblems(document.mode, scenarios))
-  if (isMap(document.thresholds))
+  if (isMap(document.thresholds)) {
     const ofTasks = [...tasks.values()].flatMap(({ metrics = {} }) => Object.keys(metrics))
-    problems.push(...thresholdProblems(document.thresholds, namesIn(scenarios), [...measureNames(document), ...ofTasks]))
+    problems.push(
+      ...thresholdProblems(document.thresholds, namesIn(scenarios), [...measureNames(document), ...ofTasks]),
+    )
+  }
   return problems
 }
 

@@ -21,8 +21,8 @@ export function parseAbsoluteUrl(text: string): Parsed<string> {
     const [, socket] = /^unix:(?:\/\/)?(\/.*)$/.exec(text) ?? []
     if (socket !== undefined) return bad(`${show(text)} is a Unix socket`, `write \`socket: ${socket}\` for it`)
     if (host) return bad(`${show(text)} has no scheme`, `did you mean http://${text}?`)
-    const isOther = /^(ws|grpc|redis|kafka|postgres|postgresql|mysql|mariadb)s?:/i.test(text)
-    const own = 'steps of a suite speak that by a task of its own, with this as its `url`: `vajra tasks` lists them'
+    const isOther = /^(?!h|ftp|file)[a-z]+:\/\//i.test(text)
+    const own = 'other protocols are tasks of their own in a suite, with this as their `url`: `vajra tasks` lists them'
     return bad(`${show(text)} is not an http or https URL`, isOther ? own : example)
   }
   const url = URL.parse(text)

@@ -34,7 +34,7 @@ export const language = {
   category: 'network',
   schema: kafkaSchema,
   metrics: { kafka_lag: 'count', kafka_age: 'ms' },
-  listens: (parameters) => parameters.consume !== undefined,
+  listens: ({ action }) => action === 'consume',
   answers: ['json', 'header', 'regex', 'body'],
   templates: { keys: [...TEXTS, 'json', 'headers'], textsOf },
   problems: kafkaProblems,
