@@ -124,8 +124,10 @@ export const NAMES_TASK: Readonly<Record<string, readonly string[]>> = {
     'src/outputs',
     'src/page/run',
   ],
-  // The text of a statement.
-  sql: ['src/stores/postgres/session.ts'],
+  // How numbers are read has to be known before any language is loaded.
+  ...Object.fromEntries(['grpc', 'redis', 'websocket'].map((task) => [task, ['src/reading/suites/document.ts']])),
+  // And the text of a statement.
+  sql: ['src/reading/suites/document.ts', 'src/stores/postgres/session.ts'],
   script: [
     // The one place that has the name of the task.
     'src/suite/contents/code-spec.ts',

@@ -36,6 +36,16 @@ const WITH_TEXTS: readonly string[] = ['form', 'multipart']
 /** What is sent as JSON, and what answers are held against by names of their own. */
 const WITH_JSON: readonly string[] = ['json', 'css', 'xpath']
 
+/** What protocols send, by task and key: arguments and parameters as they are typed (`words`), messages as JSON. */
+const SENT: ReadonlyMap<string, ReadonlyMap<string, string>> = new Map(
+  Object.entries({
+    redis: { command: 'words', pipeline: 'words', transaction: 'words' },
+    sql: { parameters: 'words', transaction: 'sql' },
+    grpc: { message: 'json', messages: 'json' },
+    websocket: { send: 'json' },
+  }).map(([task, keys]) => [task, new Map(Object.entries(keys))]),
+)
+
 /**
  * `01234`, `1.10` and `+47…` are kept as they are typed in variables, in defaults of data and of what is extracted, and in
  * the fields of forms that a task sends. In JSON `1.10` is a number.
@@ -45,6 +55,10 @@ const textsOfSuites: TextRule = (place, key) => {
   if (place === 'data') return key === 'default' ? 'texts' : 'data'
   if (place === '')
     return key === 'variables' ? 'texts' : ['scenarios', 'setup', 'teardown'].includes(key) ? 'steps' : 'plain'
+  if (place === 'steps' && SENT.has(key)) return key
+  const sent = SENT.get(place)?.get(key)
+  if (sent !== undefined) return sent
+  if (place === 'words') return 'json'
   if (place === 'steps') return WITH_STEPS.includes(key) ? 'steps' : (WITH_NAMES.get(key) ?? 'task')
   if (place === 'values') return 'value'
   if (place === 'value') return key === 'default' ? 'texts' : 'plain'

@@ -185,7 +185,9 @@ function targetsOf(document: Document.Parsed): ReadonlyMap<Alias, Node> {
 /** A scalar's value, with what reading a number has lost: digits that are too many, and how a text is typed. */
 function scalarOf({ value, source }: Scalar, mode: Mode): unknown {
   if (typeof value !== 'number' || source === undefined || String(value) === source) return value
-  return mode === 'texts' || (mode === 'json' && NO_JSON.test(source)) ? source : exactNumber(value, source)
+  return mode === 'texts' || mode === 'words' || (mode === 'json' && NO_JSON.test(source))
+    ? source
+    : exactNumber(value, source)
 }
 
 function offsetOf(node: unknown): number {
