@@ -51,6 +51,8 @@ export class Subscription {
   #wire: Wire | undefined
   /** Of the latest stream; undefined until there is one. */
   #head: IncomingMessage | undefined
+  /** Why the latest attempt to resume has failed; undefined once there is a stream again. */
+  #unresumed: TaskResult | undefined
   #reconnects = 0
   #bytesSent = 0
   #bytesReceived = 0
@@ -99,6 +101,7 @@ export class Subscription {
     const { count, durationMs, reconnect } = this.#execution.parameters
     const { signal } = this.#over
     for (; ; this.#reconnects++) {
+      const before = this.#head
       let failed: TaskResult | undefined
       try {
         const refused = await this.#read()
@@ -110,13 +113,14 @@ export class Subscription {
       } catch (thrown) {
         if (this.#head === undefined)
           return signal.aborted ? failure('no answer within the duration', 'timeout') : connectionFailure(thrown)
-        if (signal.aborted) return undefined
+        if (signal.aborted) return this.#unresumed
         failed = connectionFailure(thrown)
+        if (this.#head === before) this.#unresumed = failed
         if (!failed.ok && FINAL.includes(failed.kind)) return failed
       }
       if (this.#reconnects === reconnect) return failed
       const pause = Math.min(Math.max(this.#listening.retryMs, LEAST_RETRY_MS), 2 * LIMITS.timeoutMs)
-      if (await sleep(pause, false, { signal }).catch(() => true)) return undefined
+      if (await sleep(pause, false, { signal }).catch(() => true)) return this.#unresumed
     }
   }
 
@@ -150,6 +154,7 @@ export class Subscription {
       const misfit = misfitOf(answer)
       if (misfit !== undefined) return await refusal(wire, answer, { ...misfit, wantsData: execution.wantsData })
       this.#head = answer
+      this.#unresumed = undefined
       await this.#drain(wire, answer, feed)
       return undefined
     } finally {
