@@ -25,7 +25,8 @@ export interface Way {
   /** Arguments of AUTH; none where there is no login. */
   readonly login: readonly string[]
   readonly database: number
-  readonly timeoutMs: number
+  /** For connecting: the longest of the steps that share the way. */
+  timeoutMs: number
 }
 
 /** An answer of the server that is an error. Its first word is its kind; its own text may have keys and values in it. */
@@ -34,8 +35,9 @@ export class Refusal extends Failure {
 
   constructor(text: string) {
     const [code = 'ERR'] = /^[A-Z]{2,20}\b/.exec(text) ?? []
-    const told = code === 'ERR' ? ` ${text.replace(/^ERR |, with args.*| script: .*/gs, '').slice(0, 100)}` : ''
-    super(`redis_${code.toLowerCase()}`, `REDIS_${code}${told}`)
+    const told =
+      code === 'ERR' ? ` ${text.replace(/^ERR |, with args.*| script: .*|\. Are you.*/gs, '').slice(0, 100)}` : ''
+    super(code === 'NOAUTH' || code === 'WRONGPASS' ? 'auth' : `redis_${code.toLowerCase()}`, `REDIS_${code}${told}`)
     this.text = text
   }
 }
@@ -54,6 +56,9 @@ export class Connection {
   onEnd: (() => void) | undefined
   /** How many answers it has had since it was opened. */
   answers = 0
+  /** This side has ended it, for want of an answer: that tells nothing of whether the server takes connections. */
+  isGivenUp = false
+  #isClosed = false
   #commands = 0
   /** All that the socket was given, as `writableLength` counts; `bytesWritten` walks through what it holds. */
   #handed = 0
@@ -173,6 +178,7 @@ export class Connection {
     const isUnwritten = this.#handed - this.client.stream.writableLength < handed
     if (this.#givenUp.push(commands) > MOST_GIVEN_UP) this.#givenUp = this.#givenUp.filter((one) => one > this.answers)
     if (this.answers === answers || isUnwritten || this.#givenUp.length > MOST_GIVEN_UP) {
+      this.isGivenUp = true
       this.close(new Failure('timeout', 'another command on its connection got no answer in time'))
     }
   }
@@ -217,6 +223,8 @@ export class Connection {
   close(error?: unknown): void {
     const { onEnd } = this
     this.#error ??= error
+    if (this.#isClosed) return
+    this.#isClosed = true
     this.#isOpen = false
     this.onEnd = undefined
     if (this.client.status !== 'end') this.client.disconnect()

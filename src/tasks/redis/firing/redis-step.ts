@@ -60,6 +60,7 @@ export class RedisStep implements TypedInstance<RedisParameters> {
       () => new Servers(library, { host, port, tls, login, database, timeoutMs }, allowed),
       (servers) => servers.close(),
     )
+    this.servers.waitFor(timeoutMs)
   }
 
   async warm(): Promise<void> {
@@ -119,6 +120,7 @@ export class RedisStep implements TypedInstance<RedisParameters> {
     const marks = used.map(({ mark }) => mark)
     execution.onAbort(() => {
       for (const [at, one] of used.entries()) {
+        one.isGivenUp ||= effect !== null
         if (effect === null) one.giveUp(marks[at]!)
         else one.close()
       }

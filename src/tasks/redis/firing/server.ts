@@ -59,8 +59,8 @@ export class Server {
       if (!connection.isOpen) throw new Failure('closed', 'REDIS_HANDSHAKE')
       connection.onEnd = () => {
         this.#all.delete(connection)
-        if (connection.answers === 0) this.#gate.broke()
-        else this.#gate.answered()
+        if (connection.answers > 0) this.#gate.answered()
+        else if (!connection.isGivenUp) this.#gate.broke()
       }
       waiter?.connected({ connecting: performance.now() - begin })
       return connection

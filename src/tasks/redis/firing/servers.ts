@@ -45,6 +45,11 @@ export class Servers {
     this.#byAddress.set(`${way.host}:${way.port}`, this.first)
   }
 
+  /** Another step shares them, which waits so long. */
+  waitFor(timeoutMs: number): void {
+    this.#way.timeoutMs = Math.max(this.#way.timeoutMs, timeoutMs)
+  }
+
   /** Undefined once the slots of the cluster are known. */
   known(): Promise<void> | undefined {
     return this.#holders === undefined ? this.#ask() : undefined

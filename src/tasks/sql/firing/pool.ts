@@ -70,6 +70,11 @@ export class Pool implements Pools {
     this.#handOn(session)
   }
 
+  /** Its statement is given up by this side: its end tells nothing of the server. */
+  giveUp(session: Session): void {
+    this.#fresh.delete(session)
+  }
+
   #handOn(session: Session): Waiter | undefined {
     const waiter = this.#next()
     if (waiter === undefined) this.#idle.push(session)

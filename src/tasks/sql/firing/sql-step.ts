@@ -61,7 +61,10 @@ export class SqlStep implements TypedInstance<SqlParameters> {
     let result = failure('given up')
     try {
       if (!execution.sending()) return result
-      execution.onAbort(() => void this.#database.interrupt(session))
+      execution.onAbort(() => {
+        pool.giveUp(session)
+        void this.#database.interrupt(session)
+      })
       const results = new Results(execution.wantsData, maxRows)
       await this.#run(session, values, results)
       execution.measure('sql_rows', results.total, 'count')

@@ -112,7 +112,7 @@ export class WebSocketStep implements TypedInstance<WebSocketParameters> {
     if (result.ok) this.#kept.giveBack(user, identity, connection)
     else connection.leave()
     if (isNew && result.ok) this.#client.wires.gate.answered()
-    else if (isNew) this.#client.wires.gate.broke()
+    else if (isNew && !execution.signal.aborted) this.#client.wires.gate.broke()
     return result
   }
 
@@ -165,9 +165,16 @@ export class WebSocketStep implements TypedInstance<WebSocketParameters> {
 
 async function hold(execution: Execution, connection: Connection, ms: number): Promise<void> {
   const before = connection.messages
+  const measure = (): void => execution.measure('messages', connection.messages - before, 'count')
+  // Once the execution is over, nothing counts.
+  execution.onAbort(() => {
+    measure()
+    connection.giveUp()
+  })
   try {
     await connection.hold(ms)
   } finally {
-    execution.measure('messages', connection.messages - before, 'count')
+    measure()
+    execution.onAbort(() => connection.giveUp())
   }
 }
