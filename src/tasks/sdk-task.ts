@@ -61,6 +61,12 @@ export interface ConnectTimes {
   readonly tls?: number
 }
 
+/** What went over a connection. */
+export interface Bytes {
+  readonly bytesSent?: number
+  readonly bytesReceived?: number
+}
+
 /** The same, with what a task needs that has connections. */
 export interface TaskExecution<Parameters = TaskParameters> extends TaskIteration<Parameters> {
   /** False where nobody looks at the `data` of the answer, so that it need not be decoded. */
@@ -74,6 +80,8 @@ export interface TaskExecution<Parameters = TaskParameters> extends TaskIteratio
   sending(): boolean
   /** A connection was opened for this execution: reports have that among their `timings`. */
   connected(times: ConnectTimes): void
+  /** Counts bytes beside those of the result, until the execution has ended: one that is given up has no result. */
+  count(bytes: Bytes): void
   /** Told if the execution is given up, as `signal` is, at less cost. Takes the place of the one before. */
   onAbort(listener: (() => void) | undefined): void
   /** The header `cookie` that the iteration's user has for an http or https URL; undefined for none. */

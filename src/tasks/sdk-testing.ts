@@ -47,7 +47,7 @@ export async function tryTask(
   const releases: (() => void)[] = []
   const execution: TaskExecution = {
     ...{ index: 0, user: -1, signal, parameters, measure, wantsData: true },
-    ...{ waiting() {}, sending: () => true, connected() {}, onAbort() {}, cookies: () => undefined },
+    ...{ waiting() {}, sending: () => true, connected() {}, count() {}, onAbort() {}, cookies: () => undefined },
     keep(key, value, release) {
       kept.set(key, value)
       releases.push(() => release?.(value))

@@ -172,6 +172,15 @@ for (const { name, programs, start, one, id, sleep, tls, sessions, kill } of DIA
       assert.equal(new Set([...fired, ...(await atOnce(steps, 2, 1))].map(valueIn)).size, 2)
     })
 
+    it('gives a statement all of its time after its wait, so that a full pool loses no connection', async () => {
+      const steps = await open(database, { query: `SELECT ${id}, ${sleep}(0.7)`, pool: 1, timeout: '2s' })
+      await steps.lane().warm?.(1, 1)
+      const fired = await atOnce(steps, 5)
+      const sent = fired.filter(({ left }) => left)
+      assert.ok(sent.length < fired.length && sent.every(({ kind }) => kind === null))
+      assert.equal(new Set(sent.map(valueIn)).size, 1)
+    })
+
     it('gives each user a connection, and in an open load each iteration', async () => {
       const steps = await open(database, { query: `SELECT ${id}`, pool: 'user' })
       const of = async (ticket: number, user: number) => valueIn(await steps.fire(0, { ticket, user }))

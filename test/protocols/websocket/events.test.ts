@@ -1,6 +1,9 @@
 /** The `events` task against net/http of Go. */
 
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { playExample } from '../support/mesh.ts'
 import { needs, Servers } from '../support/servers.ts'
 import { findingsOf, Steps } from '../support/steps.ts'
@@ -82,6 +85,23 @@ describe('events, against a real server', () => {
     assert.deepEqual(await ends('/ticks?cut=2'), ['closed', 'SSE_BROKEN', [2], undefined])
     assert.deepEqual(await ends({ url: '/ticks?cut=2', reconnect: 1 }), ['closed', 'SSE_BROKEN', [4], [1]])
     assert.deepEqual(await ends({ url: '/ticks?n=2', count: 3, reconnect: 9 }), ['closed', 'SSE_ENDED', [2], [1]])
+  })
+
+  it('fails where a stream could not be resumed within its duration', async () => {
+    const gone = createServer((_request, response) => {
+      gone.close()
+      response.writeHead(200, { 'content-type': 'text/event-stream' })
+      response.write('retry: 1\ndata: one\n\n', () => response.destroy())
+    }).listen(0, '127.0.0.1')
+    await once(gone, 'listening')
+    const url = `http://127.0.0.1:${(gone.address() as AddressInfo).port}/`
+    assert.equal((await read({ url, duration: '2s', reconnect: 100 })).kind, 'connect_refused')
+  })
+
+  it('counts the bytes of a stream that is given up, and says how to end one', async () => {
+    const { kind, cause, bytesSent, bytesReceived } = await read({ url: '/ticks?n=100000&every=10ms', timeout: '1s' })
+    assert.deepEqual([kind, cause], ['timeout', 'SSE_NO_END within 1s'])
+    assert.ok(bytesSent > 50 && bytesReceived > 100)
   })
 
   it('has a wrong status or type as a result', async () => {

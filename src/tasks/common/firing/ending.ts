@@ -71,7 +71,7 @@ function kindOf(kind: unknown, redact: (text: string) => string): string {
   return typeof kind === 'string' && kind !== '' ? redact(kind).slice(0, LIMITS.errorKindLength) : 'failure'
 }
 
-function bytesOf(bytes: unknown): number {
+export function bytesOf(bytes: unknown): number {
   return Number.isSafeInteger(bytes) && (bytes as number) > 0 ? (bytes as number) : 0
 }
 

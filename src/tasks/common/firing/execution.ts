@@ -2,9 +2,9 @@
 
 import { MEASURE_UNITS } from '../../../suite/contents/measure-units.ts'
 import type { Caller } from '../../firing.ts'
-import type { ConnectTimes, MetricUnit, TaskExecution, TaskParameters } from '../../sdk.ts'
+import type { Bytes, ConnectTimes, MetricUnit, TaskExecution, TaskParameters } from '../../sdk.ts'
 import { HELD_BACK, STANDSTILL_MS } from './connecting/standstill.ts'
-import { type Ending, failed } from './ending.ts'
+import { bytesOf, type Ending, failed } from './ending.ts'
 import { KeptValues } from './kept-values.ts'
 
 /** Who fires an execution, and what its iteration has. */
@@ -31,6 +31,9 @@ export class Execution implements TaskExecution {
   #waitingSince = 0
   #waitedMs = 0
   #isSent = false
+  #isLimitFromSend = false
+  #bytesSent = 0
+  #bytesReceived = 0
   #times: ConnectTimes | undefined
   #own: KeptValues | undefined
 
@@ -81,6 +84,8 @@ export class Execution implements TaskExecution {
     this.#awaited = undefined
     this.#waitedMs = waitedMs
     this.#isSent = true
+    // Else the one that has waited longest would get its turn with no time left, and cost the connection.
+    if (this.#isLimitFromSend) this.#timer?.refresh()
     return true
   }
 
@@ -91,6 +96,11 @@ export class Execution implements TaskExecution {
 
   connected(times: ConnectTimes): void {
     this.#times = times
+  }
+
+  count({ bytesSent, bytesReceived }: Bytes): void {
+    this.#bytesSent += bytesOf(bytesSent)
+    this.#bytesReceived += bytesOf(bytesReceived)
   }
 
   onAbort(listener: (() => void) | undefined): void {
@@ -118,7 +128,9 @@ export class Execution implements TaskExecution {
     return this.#own
   }
 
-  limit(ms: number, late: () => Ending): void {
+  /** @param isFromSend whether the time begins anew when it sends, after it has waited */
+  limit(ms: number, late: () => Ending, isFromSend = false): void {
+    this.#isLimitFromSend = isFromSend
     if (!this.isOver) this.#timer = setTimeout(() => this.abort(late()), ms)
   }
 
@@ -135,6 +147,8 @@ export class Execution implements TaskExecution {
     const { outcome } = ending
     if (this.#awaited !== undefined && outcome.kind !== null) outcome.left = false
     outcome.waitedMs = this.#waitedMs
+    outcome.bytesSent += this.#bytesSent
+    outcome.bytesReceived += this.#bytesReceived
     if (this.#times !== undefined && outcome.left) {
       const { lookup = 0, connecting, tls = 0 } = this.#times
       const opening = { lookup: timeOf(lookup), connecting: timeOf(connecting), tls: timeOf(tls) }

@@ -17,6 +17,6 @@ export interface Address {
 
 export interface Endpoint extends Address, Omit<Connection, 'connections'> {
   readonly auth?: Auth
-  /** Of one execution, connecting included. */
+  /** Of one execution from its send, and of its wait before that. */
   readonly timeoutMs: number
 }

@@ -37,7 +37,11 @@ export function endpointKeys({ example }: EndpointRules, about: string) {
     auth: authSchema('this step'),
     tls: connectionKeys('this step').tls,
     timeout: durationLeaf({
-      ...{ title: 'Timeout', description: 'Time that the step may take, connecting included.', default: '30s' },
+      ...{
+        title: 'Timeout',
+        description: 'Time from the send to the end of the step. So long it may also wait for a connection.',
+        default: '30s',
+      },
       ...{ least: 1, most: LIMITS.timeoutMs },
     }).optional(),
   }

@@ -68,6 +68,8 @@ export class Subscription {
     const execution = this.#execution
     execution.waiting()
     execution.onAbort(() => {
+      execution.count({ bytesSent: this.#bytesSent, bytesReceived: this.#bytesReceived })
+      execution.count(this.#wire ?? {})
       this.#stop()
       this.#measure()
     })
@@ -159,6 +161,7 @@ export class Subscription {
       return undefined
     } finally {
       wire.destroy()
+      this.#wire = undefined
       this.#bytesSent += wire.bytesSent
       this.#bytesReceived += wire.bytesReceived
     }

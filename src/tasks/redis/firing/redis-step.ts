@@ -119,6 +119,7 @@ export class RedisStep implements TypedInstance<RedisParameters> {
     const used = connections.length === 1 ? connections : [...new Set(connections)]
     const marks = used.map(({ mark }) => mark)
     execution.onAbort(() => {
+      execution.count(resultOf({}, used))
       for (const [at, one] of used.entries()) {
         one.isGivenUp ||= effect !== null
         if (effect === null) one.giveUp(marks[at]!)
@@ -178,7 +179,11 @@ export class RedisStep implements TypedInstance<RedisParameters> {
     }
     if (receive === 0 || !execution.sending()) return resultOf({}, [subscription.connection])
     const { messages, giveUp } = subscription.take(receive)
-    execution.onAbort(giveUp)
+    const { connection } = subscription
+    execution.onAbort(() => {
+      execution.count(resultOf({}, [connection]))
+      giveUp()
+    })
     const taken = await messages
     const data = receive === 1 ? taken[0]!.message : taken
     return resultOf({ headers: { channel: taken.at(-1)!.channel }, data }, [subscription.connection])

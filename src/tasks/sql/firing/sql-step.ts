@@ -58,10 +58,15 @@ export class SqlStep implements TypedInstance<SqlParameters> {
     const session = pool.take() ?? (await pool.wait(execution))
     const { channel } = session
     const { bytesSent, bytesReceived } = channel
+    const bytes = () => ({
+      bytesSent: channel.bytesSent - bytesSent,
+      bytesReceived: channel.bytesReceived - bytesReceived,
+    })
     let result = failure('given up')
     try {
       if (!execution.sending()) return result
       execution.onAbort(() => {
+        execution.count(bytes())
         pool.giveUp(session)
         void this.#database.interrupt(session)
       })
@@ -79,7 +84,7 @@ export class SqlStep implements TypedInstance<SqlParameters> {
       execution.onAbort(undefined)
       pool.giveBack(session)
     }
-    return { ...result, bytesSent: channel.bytesSent - bytesSent, bytesReceived: channel.bytesReceived - bytesReceived }
+    return { ...result, ...bytes() }
   }
 
   async #run(session: Session, values: Values, results: Results): Promise<void> {

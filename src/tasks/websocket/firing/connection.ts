@@ -3,6 +3,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import type { Link, LinkEvents } from '../../common/firing/connecting/link.ts'
 import { Failure } from '../../common/firing/protocol/failures.ts'
+import type { TaskExecution } from '../../sdk.ts'
 import type { Deflate } from './frames/deflate.ts'
 import { CLOSE, COMPRESSED, closePayload, frameOf, PING, PONG } from './frames/frame.ts'
 import { FrameReader, type FrameSink, NO_CODE } from './frames/frame-reader.ts'
@@ -152,6 +153,12 @@ export class Connection implements LinkEvents, FrameSink {
   /** Who waits has what it wanted. */
   answered(): void {
     this.#waiter = undefined
+  }
+
+  /** The execution that waits is given up. */
+  abandon(execution: Pick<TaskExecution, 'count'>): void {
+    execution.count(this.withBytes({}))
+    this.giveUp()
   }
 
   /** Writes into a result the octets since the one before. */

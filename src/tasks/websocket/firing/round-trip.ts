@@ -41,7 +41,7 @@ export class RoundTrip implements Waiter {
       this.#resolve = resolve
       this.#execution.sending()
       connection.send(opcode, payload)
-      if (connection.await(this)) this.#execution.onAbort(() => connection.giveUp())
+      if (connection.await(this)) this.#execution.onAbort(() => connection.abandon(this.#execution))
     })
   }
 

@@ -131,7 +131,7 @@ export class WebSocketStep implements TypedInstance<WebSocketParameters> {
       const receiving = mayGo && count > 0 ? this.#receive(execution, connection) : undefined
       opened?.listen()
       if (!mayGo) throw NOT_OPEN
-      execution.onAbort(() => connection.giveUp())
+      execution.onAbort(() => connection.abandon(execution))
       if (receiving !== undefined) {
         const letter = await receiving
         data = letter.payload
@@ -169,12 +169,12 @@ async function hold(execution: Execution, connection: Connection, ms: number): P
   // Once the execution is over, nothing counts.
   execution.onAbort(() => {
     measure()
-    connection.giveUp()
+    connection.abandon(execution)
   })
   try {
     await connection.hold(ms)
   } finally {
     measure()
-    execution.onAbort(() => connection.giveUp())
+    execution.onAbort(() => connection.abandon(execution))
   }
 }

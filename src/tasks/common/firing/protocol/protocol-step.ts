@@ -70,7 +70,7 @@ export class ProtocolStep<Parameters extends Endpoint> implements FiringInstance
       if (!execution.isOver) execution.end(endingOf(result, '', this.#redact))
     }
     const threw = (thrown: unknown): void => answered(connectionFailure(thrown))
-    execution.limit(this.#timeoutMs, () => this.#late(execution))
+    execution.limit(this.#timeoutMs, () => this.#late(execution), true)
     let result: unknown
     try {
       result = this.#instance.execute(execution as unknown as TaskExecution<Parameters>)

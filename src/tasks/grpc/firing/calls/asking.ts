@@ -21,7 +21,7 @@ export function askingOf(channel: Channel, metadata: Metadata, signal: AbortSign
       const head = channel.withMetadata(channel.headOf(path, TIMEOUT_MS), metadata)
       let cancel: (() => void) | undefined
       const caller: Caller = {
-        ...{ wantsData: true, waiting() {}, sending: () => true, connected() {}, measure() {} },
+        ...{ wantsData: true, waiting() {}, sending: () => true, connected() {}, count() {}, measure() {} },
         onAbort: (listener) => (cancel = listener),
       }
       const giveUp = (): void => {

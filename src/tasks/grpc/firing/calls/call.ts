@@ -24,7 +24,10 @@ export interface CallPlan extends Pick<GrpcParameters, Pacing> {
   readonly receivesStream: boolean
 }
 
-export type Caller = Pick<TaskExecution, 'wantsData' | 'waiting' | 'sending' | 'connected' | 'onAbort' | 'measure'>
+export type Caller = Pick<
+  TaskExecution,
+  'wantsData' | 'waiting' | 'sending' | 'connected' | 'onAbort' | 'count' | 'measure'
+>
 
 export function fieldOf(head: ResponseHead | null, name: string): string | undefined {
   const fields = head?.fields ?? []
@@ -81,7 +84,10 @@ export class Call implements StreamListener, MessageTaker {
   start(pool: Http2Pool, hasWaited = false): void {
     this.#caller.waiting(hasWaited || pool.isConnecting ? 'connection' : 'turn')
     pool.submit(this.stream)
-    this.#caller.onAbort(() => this.#close())
+    this.#caller.onAbort(() => {
+      this.#caller.count(this.stream)
+      this.#close()
+    })
   }
 
   ready(stream: Http2Stream): void {
