@@ -80,9 +80,9 @@ describe('a protocol that the program does not know', () => {
     const { tasks } = (await (await fetch(`${node.http}/v1/tasks`)).json()) as { tasks: readonly TaskDocument[] }
     assert.deepEqual(
       tasks.map(({ name }) => name),
-      ['http', 'line', 'script'],
+      ['http', 'events', 'grpc', 'kafka', 'line', 'redis', 'script', 'sql', 'websocket'],
     )
-    assert.deepEqual((tasks[1]!.parameters as { required: unknown }).required, ['to', 'say'])
+    assert.deepEqual((tasks[4]!.parameters as { required: unknown }).required, ['to', 'say'])
   })
 
   it('is checked as it is written in suites', async () => {
