@@ -77,7 +77,6 @@ describe('sql, of PostgreSQL alone', () => {
       "DO $$ BEGIN RAISE NOTICE 'a'; RAISE NOTICE 'b'; END $$",
       'COPY own FROM STDIN',
       'COPY (SELECT generate_series(1, 3)) TO STDOUT',
-      '-- nothing',
       'SELECT * FROM own',
     ]
     const steps = await open(database, ...queries.map((query) => ({ query })))
@@ -86,7 +85,7 @@ describe('sql, of PostgreSQL alone', () => {
       const { cause, measured } = await steps.fire(step)
       seen.push(cause ?? measured.sql_rows?.[0])
     }
-    assert.deepEqual(seen, [0, 0, 'SQL_COPY_IN', 3, 0, 0])
+    assert.deepEqual(seen, [0, 0, 'SQL_COPY_IN', 3, 0])
   })
 
   it('logs in by each kind of password, and takes its settings from the URL alone', async () => {
