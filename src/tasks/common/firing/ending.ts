@@ -16,6 +16,8 @@ export interface Ending extends Called {
 }
 
 const NO_BODY = new Uint8Array()
+const NO_HEADERS: Ending['headers'] = Object.freeze({})
+const NO_FIELDS: Ending['fields'] = Object.freeze([])
 
 export function failed(kind: string, cause: string | null = null): Ending {
   const outcome = new Outcome().begin(kind)
@@ -52,6 +54,7 @@ export function endingOf(result: unknown, label: string, redact: (text: string) 
 }
 
 function succeeded(given: unknown): Ending {
+  if (given === undefined) return { outcome: new Outcome(), headers: NO_HEADERS, fields: NO_FIELDS, data: undefined }
   const { status = NO_STATUS, headers: named = {}, data } = answerOf(given)
   const outcome = new Outcome()
   outcome.status = status

@@ -31,7 +31,6 @@ export class Execution implements TaskExecution {
   #waitingSince = 0
   #waitedMs = 0
   #isSent = false
-  #isLimitFromSend = false
   #bytesSent = 0
   #bytesReceived = 0
   #times: ConnectTimes | undefined
@@ -84,9 +83,12 @@ export class Execution implements TaskExecution {
     this.#awaited = undefined
     this.#waitedMs = waitedMs
     this.#isSent = true
-    // Else the one that has waited longest would get its turn with no time left, and cost the connection.
-    if (this.#isLimitFromSend) this.#timer?.refresh()
     return true
+  }
+
+  /** Between {@link waiting} and {@link sending}, in milliseconds; 0 until then. */
+  get waitedMs(): number {
+    return this.#waitedMs
   }
 
   /** Whether it has sent nothing, and waits for a connection. */
@@ -128,9 +130,7 @@ export class Execution implements TaskExecution {
     return this.#own
   }
 
-  /** @param isFromSend whether the time begins anew when it sends, after it has waited */
-  limit(ms: number, late: () => Ending, isFromSend = false): void {
-    this.#isLimitFromSend = isFromSend
+  limit(ms: number, late: () => Ending): void {
     if (!this.isOver) this.#timer = setTimeout(() => this.abort(late()), ms)
   }
 
@@ -138,7 +138,7 @@ export class Execution implements TaskExecution {
   end(ending?: Ending): void {
     const done = this.#done
     this.#done = undefined
-    clearTimeout(this.#timer)
+    if (this.#timer !== undefined) clearTimeout(this.#timer)
     this.#own?.release()
     if (ending !== undefined) done?.(this.#timed(ending))
   }

@@ -1,11 +1,13 @@
 /** A task that is written on the contract of the SDK, as the step of a suite: its templates filled in, its answers handed on. */
 
+import { performance } from 'node:perf_hooks'
 import { LIMITS } from '../../../base/limits.ts'
 import type { RawAnswer } from '../../../suite/answers/answer.ts'
 import { Unfilled, type Values } from '../../../suite/templates/text.ts'
 import type { FiringContext } from '../../firing.ts'
 import type { Lane, LaneSink, Outcome, SentRequest, StepPort } from '../../lane.ts'
 import type { TaskParameters } from '../../sdk.ts'
+import { Sweep } from './connecting/sweep.ts'
 import { type Ending, failed, rawAnswerOf, unsent } from './ending.ts'
 import { type Around, Execution } from './execution.ts'
 import { KeptValues } from './kept-values.ts'
@@ -16,6 +18,11 @@ export interface StepParts {
   readonly fixed: TaskParameters
   /** Left out where all iterations have the same. */
   readonly fill?: ((values: Values | undefined) => TaskParameters | Unfilled) | undefined
+  /**
+   * Time for an execution to wait, and as much again from its send: else the one that has waited longest would get its turn
+   * with no time left, and cost the connection. Left out where `execute` sets the limits.
+   */
+  readonly limit?: { readonly ms: number; late(execution: Execution): Ending }
   /** Why what was filled in cannot be executed. */
   misfit?(filled: TaskParameters): string | undefined
   /** For those who look on. */
@@ -44,6 +51,9 @@ export class StepLane implements Lane {
   readonly #port: StepPort | undefined
   /** By ticket. */
   readonly #running: (Execution | undefined)[] = []
+  /** By ticket, where there is a limit. */
+  readonly #firedAt: number[] = []
+  readonly #sweep: Sweep | undefined
   /** By ticket; undefined where an iteration is one execution. */
   readonly #kept: KeptValues[] | undefined
 
@@ -52,6 +62,19 @@ export class StepLane implements Lane {
     this.#sink = sink
     this.#port = port
     this.#kept = keptOf(parts)
+    const { limit } = parts
+    this.#sweep = limit && new Sweep(limit.ms, (now) => this.#endOverdue(now, limit))
+  }
+
+  /** @returns whether any is still in flight */
+  #endOverdue(now: number, { ms, late }: NonNullable<StepParts['limit']>): boolean {
+    const running = this.#running
+    for (let ticket = 0; ticket < running.length; ticket++) {
+      const execution = running[ticket]
+      if (execution !== undefined && now - this.#firedAt[ticket]! - execution.waitedMs >= ms)
+        execution.abort(late(execution))
+    }
+    return running.some((execution) => execution !== undefined)
   }
 
   warm(executions: number): unknown {
@@ -80,6 +103,10 @@ export class StepLane implements Lane {
       this.#sink.settled(ticket, this.#judged(ticket, ending, filled))
     })
     this.#running[ticket] = execution
+    if (this.#sweep !== undefined) {
+      this.#firedAt[ticket] = performance.now()
+      this.#sweep.wake()
+    }
     parts.execute(execution)
   }
 
@@ -111,6 +138,7 @@ export class StepLane implements Lane {
   }
 
   async close(): Promise<void> {
+    this.#sweep?.stop()
     for (const execution of this.#running.splice(0)) execution?.abort()
     for (const kept of this.#kept?.splice(0) ?? []) kept?.release()
   }

@@ -48,6 +48,7 @@ export class ProtocolStep<Parameters extends Endpoint> implements FiringInstance
         context: this.#context,
         fixed: parameters.fixed,
         fill: parameters.varying.size > 0 ? (values) => parameters.fill(values) : undefined,
+        limit: { ms: this.#timeoutMs, late: (execution) => this.#late(execution) },
         shown: (filled) => this.#protocol.shown(filled as unknown as Parameters),
         execute: (execution) => this.#execute(execution),
         unreadable: (thrown) => failed('body_too_large', messageOf(thrown)),
@@ -70,7 +71,6 @@ export class ProtocolStep<Parameters extends Endpoint> implements FiringInstance
       if (!execution.isOver) execution.end(endingOf(result, '', this.#redact))
     }
     const threw = (thrown: unknown): void => answered(connectionFailure(thrown))
-    execution.limit(this.#timeoutMs, () => this.#late(execution), true)
     let result: unknown
     try {
       result = this.#instance.execute(execution as unknown as TaskExecution<Parameters>)
