@@ -16,7 +16,7 @@ RUN node scripts/build.ts
 ARG BUILDARCH
 ARG TARGETARCH
 RUN [ "$TARGETARCH" = "$BUILDARCH" ] || \
-    npm ci --omit=dev --ignore-scripts --no-update-notifier --cpu="$(echo "$TARGETARCH" | sed 's/amd64/x64/; s/le$//')"
+    npm ci --ignore-scripts --no-update-notifier --cpu="$(echo "$TARGETARCH" | sed 's/amd64/x64/; s/le$//')"
 RUN --mount=type=bind,from=runtime,target=/runtime node deploy/image/assemble.ts /runtime /image
 
 FROM scratch

@@ -55,9 +55,9 @@ describe('dependencies', () => {
       [...used].filter((name) => !declared.includes(name)),
       [],
     )
-    const idle = Object.keys(manifest.devDependencies).filter(
-      (name) => !used.has(name) && !TOOLS.includes(name) && !ONLY_BUNDLED.test(name),
-    )
+    // An npm that runs on an older Node.js leaves out optional packages that ask for a newer one, and the build needs them.
+    const own = Object.keys(manifest.devDependencies).filter((name) => !(name in manifest.optionalDependencies))
+    const idle = own.filter((name) => !used.has(name) && !TOOLS.includes(name) && !ONLY_BUNDLED.test(name))
     assert.deepEqual(idle, [])
   })
 
