@@ -1,5 +1,6 @@
 /** What a load thread needs of tasks, and nothing else: a module with this shape is loaded on the thread by URL. */
 
+import { abilityOf } from '../../../base/abilities.ts'
 import type { Suite } from '../../../suite/contents/spec.ts'
 import type { FiringContext, TaskFiring } from '../../../tasks/firing.ts'
 import type { Plugin } from '../../../tasks/plugin.ts'
@@ -30,8 +31,8 @@ export interface TaskModule {
   ): Promise<Readonly<Record<string, string>>>
 }
 
-/** With those plugins of the node that a suite was read with: another may have the name of a task that comes with the program. */
-export function tasksOfSuite(builtIn: TaskModule, { tasks = [] }: Suite, plugins: readonly Plugin[] = []): TaskModule {
-  const named = plugins.filter(({ name }) => tasks.some((task) => task.name === name))
-  return builtIn.withPlugins?.(named) ?? builtIn
+/** With those plugins of the node that a suite needs: another may have the name of a task that comes with the program. */
+export function tasksOfSuite(builtIn: TaskModule, suite: Suite, plugins: readonly Plugin[] = []): TaskModule {
+  const needs = [...suite.scenarios, suite.setup, suite.teardown].flatMap((part) => part?.needs ?? [])
+  return builtIn.withPlugins?.(plugins.filter((plugin) => needs.includes(abilityOf(plugin)))) ?? builtIn
 }
