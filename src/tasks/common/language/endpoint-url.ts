@@ -20,8 +20,10 @@ export function readAddress(text: string, target: string | undefined, addressing
   const { schemes, relative, example } = addressing
   const [, written, authority = '', rest = ''] = /^([a-z][a-z\d+.:-]*):\/\/([^/?#]*)(.*)$/is.exec(text) ?? []
   const isRelative = written === undefined && relative !== undefined && !/^[\w.-]+:\d+/.test(text)
-  // A slash in a password ends the host early, and leaves no port behind the colon.
-  if (authority.includes('@') || (!isRelative && text.includes('@') && !/^(\[.*\]|[^:]+)(:\d+)?$/.test(authority))) {
+  // A slash in a password ends the host early. Paths of the web may have an @, but then the host is whole.
+  const isCut = relative === undefined && /^[^?]*@/.test(rest)
+  const isOdd = !isRelative && text.includes('@') && !/^(\[.*\]|[^:]+)(:\d+)?$/.test(authority)
+  if (authority.includes('@') || isCut || isOdd) {
     const hint = 'take it out, and write `auth: { basic: { username: …, password: env:NAME } }`'
     return bad('the URL has a user name or password in it, and a literal credential is not allowed', hint)
   }

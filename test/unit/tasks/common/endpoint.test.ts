@@ -31,6 +31,13 @@ describe('the URL of a protocol', () => {
     }
   })
 
+  it('is refused with an @ in its path, where no path has one', () => {
+    assert.equal(
+      readAddress('talk://ada:123/sesame@host/', undefined, { schemes: TALK.schemes, example: '' }).ok,
+      false,
+    )
+  })
+
   it('is refused with another scheme, or a template in its host', () => {
     assert.match(read('host:70'), /does not begin with talk:\/\/ or talks:\/\//)
     assert.match(read('talk://{{host}}/'), /template in its host/)
