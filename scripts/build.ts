@@ -5,7 +5,7 @@
  */
 
 import { spawnSync } from 'node:child_process'
-import { chmodSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { chmodSync, globSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { type BuildOptions, build } from 'esbuild'
 import { type Bundled, bundleFrozen, bundleServed } from '../src/system/page/bundler.ts'
@@ -91,11 +91,30 @@ function writeLicences(folders: readonly string[]): void {
   writeFileSync(join(root, 'dist/LICENSES.txt'), `${texts.join(`\n\n${'-'.repeat(80)}\n\n`)}\n`)
 }
 
+/** The compiler writes a file for each source, and each takes a block of the disk. */
+function dropUnreachedTypes(): void {
+  const reached = new Set(['src/index.d.ts', 'src/tasks/sdk.d.ts'].map((path) => join(root, 'dist', path)))
+  for (const path of reached) {
+    for (const [, name] of readFileSync(path, 'utf8').matchAll(
+      /(?:from |import ?\(?)["'](\.\.?\/[^"']+)\.[jt]s["']/g,
+    )) {
+      reached.add(join(dirname(path), `${name}.d.ts`))
+    }
+  }
+  // Longest first: a folder comes after what is in it.
+  const all = globSync('**', { cwd: join(root, 'dist') }).toSorted((a, b) => b.length - a.length)
+  for (const path of all.map((name) => join(root, 'dist', name))) {
+    const isKept = path.endsWith('.d.ts') ? reached.has(path) : readdirSync(path).length > 0
+    if (!isKept) rmSync(path, { recursive: true })
+  }
+}
+
 // Files of sources that are gone would be published otherwise.
 rmSync(join(root, 'dist'), { recursive: true, force: true })
 const compiler = join(root, 'node_modules/typescript/bin/tsc')
 const { status } = spawnSync(process.execPath, [compiler, '-p', 'tsconfig.build.json'], { cwd: root, stdio: 'inherit' })
 if (status === 0) {
+  dropUnreachedTypes()
   const program = await Promise.all(ENTRIES.map(bundle))
   const pages = [writePage('served', await bundleServed()), writePage('frozen', await bundleFrozen())]
   writeLicences(packagesOf([...program, ...pages].flat()))

@@ -1,2 +1,3 @@
-/** Packages of the program that are in its bundle alone: no published type names them, and installed they take 33 MB. */
-export const ONLY_BUNDLED = /^(libp2p$|@libp2p\/|@multiformats\/)/
+/** Packages of the program that are in its bundle alone: no published type names them, so nobody installs them. */
+export const ONLY_BUNDLED =
+  /^(@libp2p\/.+|@multiformats\/.+|libp2p|@noble\/hashes|hdr-histogram-js|jose|json-p3|oauth4webapi|pg|re2js|tough-cookie|yargs)$/
