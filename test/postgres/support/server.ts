@@ -2,33 +2,17 @@
 
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { chownSync, existsSync, globSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { type AddressInfo, createServer } from 'node:net'
+import { chownSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
-import { delimiter, dirname, join } from 'node:path'
+import { dirname, join } from 'node:path'
 import pg from 'pg'
 import { until } from '../../../examples/support/asking.ts'
+import { findProgram, freePort, NOBODY } from '../../protocols/support/servers.ts'
 
 export const PASSWORD = 's3cret:/@ %ü'
 
-function find(program: string): string | undefined {
-  const folders = [...(process.env.PATH ?? '').split(delimiter), ...globSync('/usr/lib/postgresql/*/bin'), '/usr/sbin']
-  return folders.map((folder) => join(folder, program)).find(existsSync)
-}
-
-const INITDB = find('initdb')
-export const PGBOUNCER = find('pgbouncer')
-
-/** Neither runs as root. */
-const USER = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : undefined
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  const { port } = server.address() as AddressInfo
-  await once(server.close(), 'close')
-  return port
-}
+const INITDB = findProgram('initdb')
+export const PGBOUNCER = findProgram('pgbouncer')
 
 export class Server {
   folder = ''
@@ -39,14 +23,14 @@ export class Server {
   async create(): Promise<void> {
     this.folder = mkdtempSync(join(tmpdir(), 'vajra-pg-'))
     this.port = await freePort()
-    if (USER) chownSync(this.folder, USER.uid, USER.gid)
+    if (NOBODY) chownSync(this.folder, NOBODY.uid, NOBODY.gid)
     writeFileSync(join(this.folder, 'password'), PASSWORD)
     this.#run(INITDB!, '-D data -U tester --auth=scram-sha-256 --pwfile=password -E UTF8 --no-locale --no-sync')
     await this.start()
   }
 
   #run(program: string, words: string): void {
-    execFileSync(program, words.split(' '), { cwd: this.folder, stdio: 'pipe', ...USER })
+    execFileSync(program, words.split(' '), { cwd: this.folder, stdio: 'pipe', ...NOBODY })
   }
 
   /** Makes one for `localhost`. @returns its path */
@@ -58,7 +42,7 @@ export class Server {
 
   async start(...more: string[]): Promise<void> {
     const words = ['-D', 'data', '-F', '-h', '127.0.0.1', '-p', `${this.port}`, '-k', this.folder, ...more]
-    this.#process = spawn(join(dirname(INITDB!), 'postgres'), words, { cwd: this.folder, stdio: 'ignore', ...USER })
+    this.#process = spawn(join(dirname(INITDB!), 'postgres'), words, { cwd: this.folder, stdio: 'ignore', ...NOBODY })
     await this.#answers(this.port)
   }
 
@@ -86,7 +70,7 @@ export class Server {
     ]
     writeFileSync(join(this.folder, 'pooler.ini'), `${lines.join('\n')}\n`)
     writeFileSync(join(this.folder, 'users'), `"tester" "${PASSWORD}"\n`)
-    this.#pooler = spawn(PGBOUNCER!, ['pooler.ini'], { cwd: this.folder, stdio: 'ignore', ...USER })
+    this.#pooler = spawn(PGBOUNCER!, ['pooler.ini'], { cwd: this.folder, stdio: 'ignore', ...NOBODY })
     await this.#answers(port)
     return port
   }
