@@ -47,6 +47,7 @@ export function ruleProblems(document: unknown, tasks: TaskLanguages, files: rea
   const connection = { raw: document, path: [] }
   problems.push(...connectionProblems(connection))
   const firing: Firing = { tasks, target, auth: [auth], connections: [connection] }
+  const stepsOnly = [...tasks].flatMap(([name, { givesWay }]) => (givesWay ? [name] : []))
   for (const [index, scenario] of scenarios.entries()) {
     if (!isMap(scenario)) continue
     const path = ['scenarios', index]
@@ -54,7 +55,6 @@ export function ruleProblems(document: unknown, tasks: TaskLanguages, files: rea
     const inner = { ...firing, connections: [own, connection] }
     problems.push(...connectionProblems(own), ...scenarioProblems(scenario, path))
     problems.push(...journeyProblems(scenario, inner, path), ...lastPauseRemarks(scenario, path))
-    const stepsOnly = [...tasks].flatMap(([name, { givesWay }]) => (givesWay ? [name] : []))
     problems.push(...codeProblems(document, scenario, index, [...tasks.keys()], stepsOnly))
   }
   for (const name of ['setup', 'teardown'] as const) problems.push(...onceProblems(name, document[name], firing))

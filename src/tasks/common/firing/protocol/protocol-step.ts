@@ -30,7 +30,8 @@ export class ProtocolStep<Parameters extends Endpoint> implements FiringInstance
     this.#protocol = protocol
     this.#timeoutMs = written.timeoutMs
     this.#surroundings = new Surroundings(name, context.scope)
-    this.#context = { credentials: new Keeper(context.log), ...context, ...this.#surroundings.offers() }
+    const { credentials = new Keeper(context.log) } = context
+    this.#context = { ...context, credentials, ...this.#surroundings.offers() }
     this.#parameters = new FilledParameters(written as unknown as TaskParameters, context.values, protocol.isLiteral)
     const { fixed, varying } = this.#parameters
     this.#instance = protocol.create(fixed as unknown as Parameters, this.#context, new Set(varying.keys()))
