@@ -12,7 +12,7 @@ type Path = readonly PropertyKey[]
 type Finding = Omit<Problem, 'path'>
 
 /** Of these one at a time is sent. */
-const SCHEMES = ['basic', 'bearer', 'apiKey', 'oauth2', 'kerberos'] as const
+export const SCHEMES = ['basic', 'bearer', 'apiKey', 'oauth2', 'kerberos'] as const
 
 function isMap(value: unknown): value is RawMap {
   return typeof value === 'object' && value !== null && !Array.isArray(value)

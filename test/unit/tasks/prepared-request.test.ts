@@ -2,7 +2,8 @@ import assert from 'node:assert/strict'
 import type { AddressInfo } from 'node:net'
 import { createServer } from 'node:net'
 import { Client } from 'undici'
-import { prepareRequest, USER_AGENT } from '../../../src/tasks/http/firing/request/prepared-request.ts'
+import { USER_AGENT } from '../../../src/tasks/common/firing/connecting/user-agent.ts'
+import { prepareRequest } from '../../../src/tasks/http/firing/request/prepared-request.ts'
 
 const parameters = { method: 'GET', url: 'http://127.0.0.1:8080/a?b=c', headers: {}, body: undefined, timeoutMs: 1000 }
 

@@ -6,7 +6,7 @@
 import * as z from 'zod'
 import type { Remark } from '../../../base/errors.ts'
 import { LIMITS } from '../../../base/limits.ts'
-import { authorisedProblems, authProblems, nearestAuth } from '../../../suite/contents/auth-rules.ts'
+import { authorisedProblems, authProblems, nearestAuth, SCHEMES } from '../../../suite/contents/auth-rules.ts'
 import { authSchema, NO_AUTH, type ShapedAuth } from '../../../suite/contents/auth-shape.ts'
 import { type Auth, buildAuth } from '../../../suite/contents/auth-spec.ts'
 import { authorityFiles, connectionProblems } from '../../../suite/contents/connection-rules.ts'
@@ -21,7 +21,7 @@ import type { BuildAround, RulesAround, TaskLanguage } from '../../language.ts'
 import type { Endpoint } from './endpoint-spec.ts'
 import { type Addressing, readAddress } from './endpoint-url.ts'
 
-const DEFAULT_TIMEOUT_MS = 30_000
+export const DEFAULT_TIMEOUT_MS = 30_000
 
 export interface EndpointRules extends Addressing {
   /** Keys of `auth` that it can send. `mtls` goes with all. */
@@ -68,7 +68,7 @@ export function endpointProblems(raw: RawMap, around: RulesAround, rules: Endpoi
   problems.push(...authorisedProblems(auth, { headers: raw.headers, url: undefined, path }))
   const given = isMap(auth?.raw) ? Object.keys(auth.raw) : []
   const other = `give this step an \`auth\` of its own, or \`auth: ${NO_AUTH}\``
-  for (const scheme of given.filter((key) => key !== 'mtls' && SENT.includes(key) && !rules.auth.includes(key))) {
+  for (const scheme of given.filter((key) => SCHEMES.some((one) => one === key) && !rules.auth.includes(key))) {
     const takes = oneOf([...rules.auth, 'mtls'].map((key) => `\`${key}\``))
     add('auth', `${formatPath(auth!.path)} gives \`${scheme}\`, and this task takes ${takes}`, other)
   }
@@ -83,8 +83,6 @@ export function endpointProblems(raw: RawMap, around: RulesAround, rules: Endpoi
   }
   return problems
 }
-
-const SENT: readonly string[] = ['basic', 'bearer', 'apiKey', 'oauth2', 'kerberos']
 
 /** Only for input that its shape and its rules have passed. */
 export function buildEndpoint(written: WrittenEndpoint, around: BuildAround, rules: EndpointRules): Endpoint {

@@ -1,10 +1,10 @@
 /** What a pre-flight says of itself to a target, and of a target's addresses to people. */
 
-import { USER_AGENT } from '../firing/request/prepared-request.ts'
+import { PROBE_AGENT, USER_AGENT } from '../../common/firing/connecting/user-agent.ts'
 
 /** The value of a header, so that whoever reads the log of the target can tell. Unless the suite sets another. */
 export function asProbe(value: string): string {
-  return value === USER_AGENT ? `${USER_AGENT} (pre-flight)` : value
+  return value === USER_AGENT ? PROBE_AGENT : value
 }
 
 /** A URL as it is shown; undefined for none. */

@@ -3,7 +3,7 @@
 import { isMap } from '../../../suite/notation/raw.ts'
 import { wordsFor } from '../../../suite/notation/suggest.ts'
 import { PLAIN, type PlacedText, textsOfJson } from '../../../suite/templates/placed-text.ts'
-import { buildEndpoint, endpointLanguage } from '../../common/language/endpoint.ts'
+import { buildEndpoint, DEFAULT_TIMEOUT_MS, endpointLanguage } from '../../common/language/endpoint.ts'
 import { buildReceiving, textsOfReceive } from '../../common/language/receive.ts'
 import { buildHeaders, pathOf, textsOfRequest, textsOfUrl } from '../../common/language/web-request.ts'
 import type { BuildAround, TaskLanguage } from '../../language.ts'
@@ -12,7 +12,6 @@ import { problems, rawStep } from './rules.ts'
 import { longForm, mapSchema, RULES, schema, type Written } from './shape.ts'
 import { explain } from './words.ts'
 
-const DEFAULT_TIMEOUT_MS = 30_000
 const NOWHERE = { url: '', origin: '', host: '', port: 0, secure: false }
 
 export const language = {

@@ -1,11 +1,11 @@
 /** The request with which a step begins: its credentials, the user's cookies, and the way to the server. */
 
 import type { IncomingMessage } from 'node:http'
-import { createRequire } from 'node:module'
 import { isTemplate } from '../../../../suite/templates/template.ts'
 import { failure, type TaskExecution, type TaskResult } from '../../../sdk-task.ts'
 import type { WebEndpoint } from '../../language/web-request.ts'
 import { statusKind } from '../connecting/error-kind.ts'
+import { PROBE_AGENT, USER_AGENT } from '../connecting/user-agent.ts'
 import { type Kerberos, kerberosOf } from '../kerberos/kerberos-of.ts'
 import { type Access, resolveAccess } from '../protocol/access.ts'
 import { Failure } from '../protocol/failures.ts'
@@ -13,10 +13,7 @@ import type { ProtocolContext } from '../protocol/protocol.ts'
 import type { WebRequest, Wire } from './wire.ts'
 import { Wires } from './wires.ts'
 
-const { version } = createRequire(import.meta.url)('vajra-mesh/package.json') as { version: string }
-const USER_AGENT = `vajra-mesh/${version}`
-/** So that whoever reads the log of the target can tell. */
-export const PROBE_HEADERS = { 'user-agent': `${USER_AGENT} (pre-flight)` }
+export const PROBE_HEADERS = { 'user-agent': PROBE_AGENT }
 
 /** So much of the body of a refusal is read, for so long: it may be a stream of another kind. */
 const REFUSAL_BYTES = 64 * 1024

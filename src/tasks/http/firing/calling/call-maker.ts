@@ -2,10 +2,11 @@
 
 import { LIMITS } from '../../../../base/limits.ts'
 import { type Call, millisecondsOf, NO_TARGET } from '../../../calls.ts'
+import { USER_AGENT } from '../../../common/firing/connecting/user-agent.ts'
 import type { Lane } from '../../../lane.ts'
 import type { HttpOptions } from '../../../sdk-script.ts'
 import { GivenRequest, type WholeRequest } from '../following/whole-request.ts'
-import { type PreparedRequest, USER_AGENT } from '../request/prepared-request.ts'
+import type { PreparedRequest } from '../request/prepared-request.ts'
 import { multipartType, readBody, readPieces } from './call-body.ts'
 import { generalPath } from './call-names.ts'
 import { encodeFields, readHeaders, readMethod, readOptions, readRedirects, readStatuses } from './call-options.ts'

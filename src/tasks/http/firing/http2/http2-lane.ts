@@ -6,7 +6,7 @@
 import { performance } from 'node:perf_hooks'
 import { BackOff } from '../../../common/firing/connecting/back-off.ts'
 import { statusKind } from '../../../common/firing/connecting/error-kind.ts'
-import { HELD_BACK, STANDSTILL_MS } from '../../../common/firing/connecting/standstill.ts'
+import { HELD_BACK, LATE_MS, STANDSTILL_MS } from '../../../common/firing/connecting/standstill.ts'
 import { Sweep } from '../../../common/firing/connecting/sweep.ts'
 import type { RequestHead, ResponseHead } from '../../../common/firing/http2/heads.ts'
 import { Http2Stream, type StreamListener } from '../../../common/firing/http2/stream.ts'
@@ -18,9 +18,6 @@ import { type Fill, requestsOf, type StepRequests } from '../request/step-reques
 import { Exchange } from './exchange.ts'
 import type { LanePools } from './lane-pools.ts'
 import { headOf, type Parts, send } from './sent-request.ts'
-
-/** What has waited for a connection for so long through a standstill is not sent after it, in milliseconds. */
-const LATE_MS = 1000
 
 export class Http2Lane implements Lane, StreamListener {
   readonly #request: PreparedRequest

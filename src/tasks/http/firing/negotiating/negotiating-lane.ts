@@ -2,15 +2,13 @@
 
 import type { Values } from '../../../../suite/templates/text.ts'
 import { errorCause } from '../../../common/firing/connecting/error-kind.ts'
+import { LATE_MS } from '../../../common/firing/connecting/standstill.ts'
 import { Sweep } from '../../../common/firing/connecting/sweep.ts'
 import { type Lane, type LaneSink, NO_USER, Outcome, type StepPort } from '../../../lane.ts'
 import type { HttpDriver, OpenOptions } from '../request/driver.ts'
 import { NO_VALUES, type PreparedRequest } from '../request/prepared-request.ts'
 import type { TokenStock, TokenTaker } from './token-stock.ts'
 import { isMarked, TokenTemplate, WithToken } from './token-template.ts'
-
-/** What has waited for so long in an open load is not sent, for it would come on top of what follows, in milliseconds. */
-const LATE_MS = 1000
 
 export interface Tokens {
   /** Not asked for by a lane whose requests have no mark. */

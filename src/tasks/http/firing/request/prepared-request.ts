@@ -3,7 +3,6 @@
  * start. URL, headers and body are templates; where all their values are known then, so is the whole message.
  */
 
-import { createRequire } from 'node:module'
 import type { SecureContext } from 'node:tls'
 import { VajraError } from '../../../../base/errors.ts'
 import type { Auth } from '../../../../suite/contents/auth-spec.ts'
@@ -13,6 +12,7 @@ import { RESERVED_HEADERS } from '../../../../suite/notation/reserved-headers.ts
 import { Unfilled, type Values } from '../../../../suite/templates/text.ts'
 import { proxyOf, type RequestCredentials } from '../../../common/firing/connecting/request-credentials.ts'
 import { type Route, serverNameOf } from '../../../common/firing/connecting/route.ts'
+import { USER_AGENT } from '../../../common/firing/connecting/user-agent.ts'
 import type { BodyFormat, SentBody } from '../../language/bodies/sent-body.ts'
 import {
   type Following,
@@ -77,11 +77,6 @@ export interface PreparedRequest extends Route, StreamLimits {
     readonly reset: boolean
   }
 }
-
-const { version } = createRequire(import.meta.url)('vajra-mesh/package.json') as { version: string }
-
-/** Sent unless the suite sets another. */
-export const USER_AGENT = `vajra-mesh/${version}`
 
 /** Values that are not there. */
 export const NO_VALUES: Values = { get: () => undefined }

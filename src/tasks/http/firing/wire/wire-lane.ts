@@ -11,6 +11,7 @@ import { FILES_HINT, filesProblem } from '../../../../system/open-files.ts'
 import { BackOff } from '../../../common/firing/connecting/back-off.ts'
 import type { OpenLink } from '../../../common/firing/connecting/link.ts'
 import { linksTo } from '../../../common/firing/connecting/links-to.ts'
+import { LATE_MS } from '../../../common/firing/connecting/standstill.ts'
 import { Sweep } from '../../../common/firing/connecting/sweep.ts'
 import { type Lane, type LaneSink, NO_USER, Outcome, type StepPort } from '../../../lane.ts'
 import type { LinkGroup } from '../request/link-group.ts'
@@ -29,9 +30,6 @@ import { WireConnection } from './wire-connection.ts'
 
 /** Of the sweep that lets go of what is held back: it looks every 5 ms. */
 const HELD_SWEEP_MS = 40
-
-/** What has waited for a connection for so long through a standstill is not sent after it, in milliseconds. */
-const LATE_MS = 1000
 
 export interface WireLaneOptions {
   /** Tells people of something that they can do about. */
