@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs'
 import { createServer, type Server } from 'node:http'
 import { join } from 'node:path'
 import { VajraError } from '../../src/base/errors.ts'
+import { ONLY_BUNDLED } from '../support/bundled.ts'
 import { fakeLive, fakeReport } from '../unit/api/fake-documents.ts'
 import { FakeNode } from '../unit/api/fake-node.ts'
 import { CliBench } from './cli-bench.ts'
@@ -228,12 +229,14 @@ describe('CLI against nodes', () => {
 
   it('loads no package for a query but what reads its flags, and none for the version', async () => {
     const { url } = await bench.serve(new FakeNode())
-    const { dependencies } = JSON.parse(readFileSync(join(import.meta.dirname, '../../package.json'), 'utf8'))
+    const manifest = JSON.parse(readFileSync(join(import.meta.dirname, '../../package.json'), 'utf8'))
+    const bundled = Object.keys(manifest.devDependencies).filter((name) => ONLY_BUNDLED.test(name))
+    const names = [...Object.keys({ ...manifest.dependencies, ...manifest.optionalDependencies }), ...bundled]
     const packagesOf = async (...args: string[]): Promise<string[]> => {
       const { code, stderr } = await bench.start(args, {}, ['--import', LIST_MODULES]).done
       assert.equal(code, 0)
       assert.match(stderr, /src\/cli\/entry\.ts/)
-      return Object.keys(dependencies).filter((name) => stderr.includes(`/node_modules/${name}/`))
+      return names.filter((name) => stderr.includes(`/node_modules/${name}/`))
     }
     assert.deepEqual(await packagesOf('--version'), [])
     for (const args of [['nodes', '--node', url], ['status', '--node', url], ['--help']]) {
