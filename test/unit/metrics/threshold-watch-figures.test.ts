@@ -1,12 +1,8 @@
 /** What the watch over thresholds makes of windows: each counts once, against what is planned by now. */
 
 import assert from 'node:assert/strict'
-import {
-  AWAITED_SECONDS,
-  type Crossing,
-  type Teller,
-  ThresholdWatch,
-} from '../../../src/metrics/thresholds/running/threshold-watch.ts'
+import { AWAITED_SECONDS, type Teller } from '../../../src/metrics/thresholds/running/complete-seconds.ts'
+import { type Crossing, ThresholdWatch } from '../../../src/metrics/thresholds/running/threshold-watch.ts'
 import { batch, counts, encoded, openLoad, scenario, suite, threshold, window } from './fixtures.ts'
 
 const RATE = 4

@@ -1,9 +1,6 @@
 import assert from 'node:assert/strict'
-import {
-  AWAITED_SECONDS,
-  type Crossing,
-  ThresholdWatch,
-} from '../../../src/metrics/thresholds/running/threshold-watch.ts'
+import { AWAITED_SECONDS } from '../../../src/metrics/thresholds/running/complete-seconds.ts'
+import { type Crossing, ThresholdWatch } from '../../../src/metrics/thresholds/running/threshold-watch.ts'
 import type { Threshold } from '../../../src/suite/contents/spec.ts'
 import { batch, counts, encoded, openLoad, scenario, suite, threshold, window } from './fixtures.ts'
 

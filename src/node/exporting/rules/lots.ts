@@ -3,7 +3,7 @@
 import { type RunMs, WINDOW_MS } from '../../../base/clock.ts'
 import { hasSequence, lastOf, missingIn, type Ranges } from '../../../base/ranges.ts'
 import type { Participation, RunEvent } from '../../../metrics/documents/report-document.ts'
-import { AWAITED_SECONDS } from '../../../metrics/thresholds/running/threshold-watch.ts'
+import { AWAITED_SECONDS } from '../../../metrics/thresholds/running/complete-seconds.ts'
 import type { Progress } from './progress.ts'
 
 /**
