@@ -5,8 +5,8 @@ import type { ErrorCode } from '../../base/errors.ts'
 import type { Gate } from '../access/gate.ts'
 import type { Role } from '../access/roles.ts'
 import type { NodePort } from '../ports/node-port.ts'
-import type { SchemaName } from '../schemas/schema-names.ts'
-import type { Schema } from '../schemas/schema-parts.ts'
+import type { SchemaName } from '../schemas/parts/schema-names.ts'
+import type { Schema } from '../schemas/parts/schema-parts.ts'
 import type { EventStreams } from './event-streams.ts'
 
 export interface RouteContext {

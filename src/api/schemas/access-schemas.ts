@@ -1,7 +1,7 @@
 /** JSON Schemas of logins, and of who a caller is. */
 
 import { PROOFS, ROLES } from '../access/roles.ts'
-import { instant, object, orNull, text } from './schema-parts.ts'
+import { instant, object, orNull, text } from './parts/schema-parts.ts'
 
 const caller = {
   name: orNull(text),

@@ -1,7 +1,18 @@
 /** The schema of a comparison of two runs. */
 
 import { COMPARED_METRICS, DOUBTS } from '../../metrics/documents/comparison-document.ts'
-import { flag, instant, list, milliseconds, number, object, orNull, ref, type Schema, text } from './schema-parts.ts'
+import {
+  flag,
+  instant,
+  list,
+  milliseconds,
+  number,
+  object,
+  orNull,
+  ref,
+  type Schema,
+  text,
+} from './parts/schema-parts.ts'
 
 const difference = {
   metric: { enum: COMPARED_METRICS, description: 'latencies in milliseconds, `rate` a second, `errors` from 0 to 1' },

@@ -1,7 +1,7 @@
 /** JSON Schemas of errors. */
 
 import { ERROR_KINDS } from '../../base/errors.ts'
-import { count, list, object, ref, text } from './schema-parts.ts'
+import { count, list, object, ref, text } from './parts/schema-parts.ts'
 
 /** With its place in a suite's text. */
 export const Problem = object({ path: text, message: text, hint: text, line: count, column: count }, [

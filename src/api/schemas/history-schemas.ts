@@ -1,7 +1,7 @@
 /** JSON Schemas of notes, and of the list of suites. */
 
 import { NOTE_LENGTH } from '../../metrics/history/run-note.ts'
-import { count, list, object, orNull, ref, text } from './schema-parts.ts'
+import { count, list, object, orNull, ref, text } from './parts/schema-parts.ts'
 
 export const Note = object({ note: { ...text, maxLength: NOTE_LENGTH, description: 'empty for none' } })
 

@@ -1,7 +1,7 @@
 /** JSON Schemas of what nodes tell of themselves and of each other. */
 
 import { PACING_MODES, PACING_SETTINGS } from '../../base/pacing.ts'
-import { bootId, count, flag, list, number, object, orNull, ref, text } from './schema-parts.ts'
+import { bootId, count, flag, list, number, object, orNull, ref, text } from './parts/schema-parts.ts'
 
 export const Nodes = object(
   {

@@ -1,7 +1,7 @@
 /** JSON Schema of what is said of a run first; it describes `overview-document.ts`. */
 
+import { count, flag, list, milliseconds, number, object, type Schema, text } from './parts/schema-parts.ts'
 import { ReportHead } from './report-schemas.ts'
-import { count, flag, list, milliseconds, number, object, type Schema, text } from './schema-parts.ts'
 
 const colour: Schema = { type: 'string', enum: ['green', 'amber', 'red'] }
 

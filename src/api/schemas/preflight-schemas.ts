@@ -1,7 +1,7 @@
 /** JSON Schemas of what pre-flight checks find; they describe `base/finding.ts`. */
 
 import { CHECKS, LEVELS } from '../../base/finding.ts'
-import { flag, list, milliseconds, object, type Schema, text } from './schema-parts.ts'
+import { flag, list, milliseconds, object, type Schema, text } from './parts/schema-parts.ts'
 
 const level: Schema = {
   type: 'string',

@@ -16,7 +16,7 @@ import {
   runTime,
   type Schema,
   text,
-} from './schema-parts.ts'
+} from './parts/schema-parts.ts'
 import { Traces } from './trace-schemas.ts'
 
 const tags: Schema = { type: 'object', additionalProperties: text }

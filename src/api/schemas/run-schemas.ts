@@ -1,7 +1,6 @@
 /** JSON Schemas of runs: one, all, as they go on, and what is asked of them. */
 
 import { RUN_ID_PATTERN } from '../../base/ids.ts'
-import { Measures } from './report-schemas.ts'
 import {
   bootId,
   count,
@@ -16,7 +15,8 @@ import {
   runTime,
   type Schema,
   text,
-} from './schema-parts.ts'
+} from './parts/schema-parts.ts'
+import { Measures } from './report-schemas.ts'
 
 export const RunId: Schema = { type: 'string', pattern: RUN_ID_PATTERN.source }
 

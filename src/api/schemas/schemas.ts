@@ -9,6 +9,8 @@ import { ErrorDocument, Problem } from './error-schemas.ts'
 import { Note, Suites } from './history-schemas.ts'
 import { Health, Nodes, Readiness, Task, Tasks } from './node-schemas.ts'
 import { Overview } from './overview-schemas.ts'
+import type { SchemaName } from './parts/schema-names.ts'
+import type { Schema } from './parts/schema-parts.ts'
 import { Latency, Report, RunEvent, Totals } from './report-schemas.ts'
 import {
   Accepted,
@@ -22,8 +24,6 @@ import {
   Scaled,
   Stopping,
 } from './run-schemas.ts'
-import type { SchemaName } from './schema-names.ts'
-import type { Schema } from './schema-parts.ts'
 import { Series, Span } from './span-schemas.ts'
 import { RunSuite, Suite, SuiteForm, Validation } from './suite-schemas.ts'
 

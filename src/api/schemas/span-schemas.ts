@@ -1,7 +1,7 @@
 /** Schemas of `span-document.ts`. */
 
+import { count, list, milliseconds, number, object, orNull, runTime, type Schema, text } from './parts/schema-parts.ts'
 import { Totals } from './report-schemas.ts'
-import { count, list, milliseconds, number, object, orNull, runTime, type Schema, text } from './schema-parts.ts'
 
 const FIELDS = [
   'scheduled',

@@ -1,6 +1,5 @@
 /** JSON Schemas of what a suite comes in, and of what is said of one. */
 
-import { preflight } from './preflight-schemas.ts'
 import {
   count,
   flag,
@@ -13,7 +12,8 @@ import {
   runTime,
   type Schema,
   text,
-} from './schema-parts.ts'
+} from './parts/schema-parts.ts'
+import { preflight } from './preflight-schemas.ts'
 
 export const SuiteForm: Schema = {
   type: 'object',

@@ -1,6 +1,6 @@
 /** JSON Schemas of the ids that a report has; they describe `traces-document.ts`. */
 
-import { count, flag, list, milliseconds, object, orNull, runTime, type Schema, text } from './schema-parts.ts'
+import { count, flag, list, milliseconds, object, orNull, runTime, type Schema, text } from './parts/schema-parts.ts'
 
 const tracedRequests: Schema = list(
   object({

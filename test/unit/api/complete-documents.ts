@@ -16,7 +16,7 @@ import type {
   TaskDocument,
   ValidationDocument,
 } from '../../../src/api/ports/node-port.ts'
-import type { SchemaName } from '../../../src/api/schemas/schema-names.ts'
+import type { SchemaName } from '../../../src/api/schemas/parts/schema-names.ts'
 import type { Problem } from '../../../src/base/errors.ts'
 import type { LiveTotals } from '../../../src/metrics/documents/live-document.ts'
 import type { OverviewDocument } from '../../../src/metrics/documents/overview-document.ts'
