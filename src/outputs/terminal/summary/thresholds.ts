@@ -1,16 +1,6 @@
 import type { Report, ThresholdResult } from '../../../metrics/documents/report-document.ts'
-import { parseThresholdExpression, unitOf } from '../../../metrics/thresholds/threshold.ts'
-import type { ThresholdUnit } from '../../../metrics/thresholds/threshold-metrics.ts'
-import { parseMetricSelector } from '../../../metrics/thresholds/threshold-selector.ts'
-import { formatMeasured } from '../../../suite/measures/format.ts'
-import {
-  formatBytes,
-  formatCount,
-  formatMs,
-  formatPercent,
-  formatRate,
-  formatRunTime,
-} from '../../../suite/notation/format.ts'
+import { amountText, valueText } from '../../../metrics/thresholds/threshold-words.ts'
+import { formatCount, formatRate, formatRunTime } from '../../../suite/notation/format.ts'
 import { printable } from '../style.ts'
 import { indent, type Page } from './page.ts'
 
@@ -78,27 +68,4 @@ export function stoppedText(result: ThresholdResult): string {
   const { at, observed } = stoppedRun
   const value = observed === null ? '' : ` with ${valueText(result, observed)}`
   return `stopped the run at ${formatRunTime(at)}${value}`
-}
-
-function valueText(result: ThresholdResult, observed: number): string {
-  const parsed = parseThresholdExpression(result.expression)
-  if ('error' in parsed || 'error' in parseMetricSelector(result.metric)) return String(observed)
-  return `${parsed.aggregation === 'p' ? `p(${parsed.percentile})` : parsed.aggregation}=${amountText(result, observed)}`
-}
-
-function amountText({ metric, expression, unit }: ThresholdResult, observed: number): string {
-  const selector = parseMetricSelector(metric)
-  const parsed = parseThresholdExpression(expression)
-  if ('error' in selector || 'error' in parsed) return String(observed)
-  const format = unitOf(selector.metric, parsed.aggregation)
-  return format === 'own' ? formatMeasured(observed, unit ?? null) : FORMATS[format](observed)
-}
-
-const FORMATS: Readonly<Record<ThresholdUnit, (value: number) => string>> = {
-  plain: formatCount,
-  ms: formatMs,
-  fraction: formatPercent,
-  perSecond: formatRate,
-  bytes: formatBytes,
-  bytesPerSecond: (value) => `${formatBytes(value)}/s`,
 }
