@@ -1,15 +1,10 @@
-import { baselineOnMesh } from '../comparing/given-baseline.ts'
-import { ASKING_FLAGS, meshOf } from '../following/asking.ts'
-import { ENDING_FLAGS, needsFollow, runFacts, seeThrough } from '../following/firing.ts'
-import { beforeRun } from '../following/preflight.ts'
-import { jsonText, outputFiles } from '../following/report-output.ts'
-import { Interrupts } from '../process/interrupts.ts'
-import { Notices } from '../process/notices.ts'
-import { givenOutputs, withOutputs } from '../suites/given-outputs.ts'
+import { ASKING_FLAGS } from '../following/asking.ts'
+import { ENDING_FLAGS, needsFollow } from '../following/firing.ts'
 import { OVERRIDE_FLAGS } from '../suites/overrides/override-flags.ts'
 import { SCRIPT_FLAGS } from '../suites/script-flags.ts'
-import { aboutFile, readSuiteFile, withoutThresholds } from '../suites/suite-file.ts'
+import { aboutFile, readSuiteFile } from '../suites/suite-file.ts'
 import { defineCommand } from './command.ts'
+import { runOnMesh } from './on-mesh.ts'
 
 export const submit = defineCommand({
   name: 'submit',
@@ -44,37 +39,8 @@ export const submit = defineCommand({
   async run({ positionals, settings }, context) {
     const [path = '-'] = positionals
     if (!settings.follow) needsFollow(settings)
-    const files = outputFiles(settings)
-    const facts = runFacts(settings)
-    const interrupts = new Interrupts(context)
-    const notices = new Notices(context.stderr)
-    const read = await withOutputs(
-      await readSuiteFile(path, settings, context),
-      await givenOutputs(settings, undefined),
-    )
-    const source = meshOf(settings, notices)
-    try {
-      const suite = settings['no-thresholds'] ? await withoutThresholds(read) : read
-      const turnMs = settings.wait ? await source.reach(settings.wait) : 0
-      const baseline = await baselineOnMesh(settings)
-      if (!settings['no-preflight']) {
-        await beforeRun(() => source.preflight(suite), settings, context, 'with --no-preflight')
-      }
-      const { runId } = await source.submit({ ...suite, ...facts, ...baseline }, turnMs)
-      if (context.stderr.isTerminal && !settings.quiet) context.stderr.write(`watch it at ${source.pageOf(runId)}\n`)
-      if (!settings.follow) {
-        context.stdout.write(settings.json ? jsonText({ runId }) : `${runId}\n`)
-        return 0
-      }
-      if (!settings.quiet) context.stderr.write(`run ${runId}\n`)
-      return await seeThrough(
-        { source, runId, settings, files, interrupts, notices, onInterrupt: 'stop', onHangup: 'detach' },
-        context,
-      )
-    } catch (thrown) {
+    return runOnMesh(() => readSuiteFile(path, settings, context), settings, context).catch((thrown: unknown) => {
       throw aboutFile(thrown, path)
-    } finally {
-      interrupts.close()
-    }
+    })
   },
 })
