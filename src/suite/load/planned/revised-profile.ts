@@ -16,12 +16,46 @@ export interface Revision {
 /** Counts by which rounding may be off at the time of a change. */
 const NEAR = 1
 
-/** A profile with some revisions, in the order of their times. */
-export function reviseProfile(profile: Profile, revisions: readonly Revision[]): Profile {
-  return revisions.reduce(reviseOnce, profile)
+type Course = Omit<Profile, 'peakRate'>
+
+/** A profile with one more change than the one before. */
+interface Revised extends Course {
+  /** Time of the change, and the arrivals that are expected by then. */
+  readonly from: number
+  readonly expected: number
 }
 
-function reviseOnce(before: Profile, { at, value }: Revision): Profile {
+/** A profile with some revisions, in the order of their times. */
+export function reviseProfile(profile: Profile, revisions: readonly Revision[]): Profile {
+  const all: Revised[] = []
+  for (const revision of revisions) all.push(reviseOnce(all.at(-1) ?? profile, revision))
+  const last = all.at(-1)
+  if (last === undefined) return profile
+  /** The profile without the changes beyond a time or a count, which say nothing of that. A held value makes hundreds. */
+  const upTo = (key: 'from' | 'expected', bound: number): Course => {
+    if (last[key] <= bound) return last
+    let [low, high] = [0, all.length - 1]
+    while (low < high) {
+      const middle = (low + high) >>> 1
+      if (all[middle]![key] > bound) high = middle
+      else low = middle + 1
+    }
+    return all[low - 1] ?? profile
+  }
+  const { warmupMs, totalMs, totalArrivals } = last
+  return {
+    warmupMs,
+    totalMs,
+    totalArrivals,
+    peakRate: last.peakWithin(0, totalMs),
+    rateAt: (ms) => upTo('from', ms).rateAt(ms),
+    peakWithin: (fromMs, toMs) => upTo('from', toMs).peakWithin(fromMs, toMs),
+    arrivalsBefore: (ms) => upTo('from', ms).arrivalsBefore(ms),
+    timeOf: (arrivals) => upTo('expected', arrivals + NEAR).timeOf(arrivals),
+  }
+}
+
+function reviseOnce(before: Course, { at, value }: Revision): Revised {
   const from = Math.min(Math.max(0, at), before.totalMs)
   const { totalMs } = before
   const expected = before.arrivalsBefore(from)
@@ -35,7 +69,8 @@ function reviseOnce(before: Profile, { at, value }: Revision): Profile {
     warmupMs: before.warmupMs,
     totalMs,
     totalArrivals,
-    peakRate: Math.max(before.peakWithin(0, from), from < totalMs ? value : 0),
+    from,
+    expected,
     rateAt: (ms) => (ms < from ? before.rateAt(ms) : ms < totalMs ? value : 0),
     peakWithin: (fromMs, toMs) => {
       const earlier = fromMs < from ? before.peakWithin(fromMs, Math.min(toMs, from)) : 0
