@@ -55,6 +55,7 @@ export type {
   Totals,
 } from './metrics/documents/report-document.ts'
 export type { SeriesDocument, SpanDocument } from './metrics/documents/span-document.ts'
+export type { HoldReport, LimitReport, LimitTrial } from './metrics/documents/steering-document.ts'
 export { createNode } from './node/create-node.ts'
 export { type NodeOptions, nodeOptions } from './node/options.ts'
 export { findPlugins } from './node/plugins/find-plugins.ts'

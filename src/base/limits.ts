@@ -167,6 +167,9 @@ export const LIMITS = Object.freeze({
   /** Changes of the load in one run, and such that one node has to tell of at a time. */
   revisionsPerRun: 100,
   changesAtOnce: 16,
+  /** Changes in a run whose load has `find` or `hold`, and the conditions of that. */
+  steeredRevisions: 1000,
+  steeringConditions: 10,
   /** Values that a setup finds for everybody, characters of each, and of all: they are in every table of the run. */
   setupValues: 64,
   setupValueLength: 4096,

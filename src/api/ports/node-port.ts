@@ -143,6 +143,8 @@ export interface ValidationDocument {
       readonly planned: number | null
       readonly users: number | null
       readonly peakRate: number | null
+      /** The rate follows what is measured, up to `peakRate`; missing where it is planned. */
+      readonly steered?: 'find' | 'hold'
       /** Steps that an iteration may take; missing where each is one request. */
       readonly steps?: number
     }[]

@@ -17,6 +17,7 @@ import {
   type Schema,
   text,
 } from './parts/schema-parts.ts'
+import { Hold, Limit } from './steering-schemas.ts'
 import { Traces } from './trace-schemas.ts'
 
 const tags: Schema = { type: 'object', additionalProperties: text }
@@ -249,11 +250,13 @@ const head = {
     ),
   ),
   thresholds: thresholdResults,
+  limit: Limit,
+  hold: Hold,
   traces: Traces,
   events: list(ref('RunEvent')),
 }
 
-const OPTIONAL = ['tags', 'span', 'setup', 'teardown', 'measures', 'traces']
+const OPTIONAL = ['tags', 'span', 'setup', 'teardown', 'measures', 'limit', 'hold', 'traces']
 
 export const ReportHead = object(head, OPTIONAL)
 

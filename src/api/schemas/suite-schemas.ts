@@ -41,9 +41,14 @@ const scenarioSummary: Schema = object(
     planned: orNull(number),
     users: orNull(count),
     peakRate: orNull(number),
+    steered: {
+      type: 'string',
+      enum: ['find', 'hold'],
+      description: 'its rate follows what is measured, up to peakRate',
+    },
     steps: { ...count, description: 'of a journey or a mix: steps that an iteration may take' },
   },
-  ['steps'],
+  ['steered', 'steps'],
 )
 
 const plot: Schema = object({

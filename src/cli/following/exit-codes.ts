@@ -6,6 +6,7 @@ import { ERROR_KINDS, type ErrorCode, EXIT } from '../../base/errors.ts'
 import { isCutByCode, toldIn } from '../../metrics/documents/code-trouble.ts'
 import { nothingSucceeded } from '../../metrics/documents/nothing-succeeded.ts'
 import type { Report, ThresholdResult } from '../../metrics/documents/report-document.ts'
+import { limitTrouble } from '../../outputs/terminal/steering/limit-words.ts'
 import type { FailureWords } from '../../tasks/language.ts'
 
 export interface ExitCode {
@@ -24,7 +25,7 @@ export const EXIT_CODES: readonly ExitCode[] = Object.freeze([
   {
     code: EXIT.thresholdsCrossed,
     meaning:
-      'thresholds were crossed, or had no data; or no request succeeded; of `vajra try`: one failed, or a check did',
+      'thresholds were crossed, or had no data; or no request succeeded; or a search found no rate that holds; of `vajra try`: one failed, or a check did',
   },
   { code: EXIT.timeout, meaning: 'something did not happen in time' },
   { code: EXIT.stoppedByUser, meaning: 'the run was stopped by someone else, through the API' },
@@ -85,12 +86,16 @@ export function verdictOf(report: Report, input: VerdictInput): Verdict {
   }
   const unproven = input.thresholds ? (nothingSucceeded(report, input.explain) ?? withoutData(report.thresholds)) : null
   if (unproven !== null) return verdict(EXIT.thresholdsCrossed, unproven)
+  const missed = report.limit && limitTrouble(report.limit)
+  if (missed) return verdict(report.limit?.outcome === 'unfinished' ? EXIT.timeout : EXIT.thresholdsCrossed, missed)
   if (report.teardown?.ok === false) {
     return verdict(EXIT.taskSetupFailed, `the teardown failed: ${report.teardown.error ?? 'its outcome is not known'}`)
   }
   const [unfired] = toldIn(report, 'scenario-unfired')
   if (unfired !== undefined) return verdict(EXIT.incompleteCoverage, unfired)
-  if (!report.complete) return verdict(EXIT.incompleteCoverage, 'measurements are missing from the report')
+  // A search does not judge seconds of which something is missing: its answer is whole.
+  if (!report.complete && report.limit === undefined)
+    return verdict(EXIT.incompleteCoverage, 'measurements are missing from the report')
   return verdict(EXIT.ok, '')
 }
 

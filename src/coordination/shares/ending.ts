@@ -92,6 +92,7 @@ export function toStopping(table: Draft, input: PlanInput): Draft | null {
   })
   if (elapsed >= input.facts.durationMs) return stop(input.facts.durationMs, null, 'the profile has ended')
   if (input.wish !== null && !isHandingOver(table, cut, elapsed)) {
+    if (input.wish.stop === 'done') return stop(cut, null, input.wish.reason)
     const prefix = { user: '', threshold: 'THRESHOLD: ', failure: 'FAILED: ' }[input.wish.stop]
     const crossed = crossing(elapsed, input.wish)
     const message = crossed.length > 0 ? 'the load ends for this threshold' : input.wish.reason

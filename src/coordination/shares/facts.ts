@@ -1,7 +1,15 @@
 /** What coordination needs to know of a suite, and nothing more. */
 
+import { LIMITS } from '../../base/limits.ts'
 import { rowsOfUse } from '../../suite/contents/data-spec.ts'
-import { limitOf, type OnNodeLoss, type ShareStrategy, type Suite } from '../../suite/contents/spec.ts'
+import {
+  limitOf,
+  type OnNodeLoss,
+  type ShareStrategy,
+  type Steering,
+  type Suite,
+  steeringOf,
+} from '../../suite/contents/spec.ts'
 import { type Division, divisionsOf } from '../../suite/steps/divisions.ts'
 
 /** When a scenario has load. */
@@ -12,6 +20,8 @@ export interface ScenarioFacts {
   readonly durationMs: number
   /** What its load is counted in: arrivals per second, or users. */
   readonly unit: 'rate' | 'users'
+  /** Its rate follows what is measured, up to this one. Left out where it does not. */
+  readonly steered?: Pick<Steering, 'kind' | 'most'>
 }
 
 export interface DivisionFacts extends Division {
@@ -49,6 +59,11 @@ export function divisionsIn({ divisions, scenarios, userRows }: RunFacts): reado
   return divisions ?? [{ scenarios: [...scenarios.keys()], needs: [], ...(userRows !== undefined && { userRows }) }]
 }
 
+/** How often the loads of a run may be changed. */
+export function mostRevisions({ scenarios }: RunFacts): number {
+  return scenarios.some(({ steered }) => steered !== undefined) ? LIMITS.steeredRevisions : LIMITS.revisionsPerRun
+}
+
 export function factsOf(suite: Suite): RunFacts {
   return {
     suite: suite.name,
@@ -59,7 +74,9 @@ export function factsOf(suite: Suite): RunFacts {
     setupMs: suite.setup?.timeoutMs ?? null,
     teardownMs: suite.teardown?.timeoutMs ?? null,
     scenarios: suite.scenarios.map(({ name, startMs, durationMs, load }) => {
-      return { name, startMs, durationMs, unit: load.model === 'open' ? 'rate' : 'users' }
+      const steering = steeringOf(load)
+      const steered = steering && { steered: { kind: steering.kind, most: steering.most } }
+      return { name, startMs, durationMs, unit: load.model === 'open' ? 'rate' : 'users', ...steered }
     }),
     ...userRows(suite),
     ...usersEndWith(suite),

@@ -43,9 +43,9 @@ export interface NodeStatus {
   readonly held: ReadonlyMap<BootId, Ranges>
 }
 
-/** A user, a threshold or a failure wants a run stopped. */
+/** A user, a threshold or a failure wants a run stopped. Or it is `done` before its time, and has completed. */
 export interface StopWish {
-  readonly stop: 'user' | 'threshold' | 'failure'
+  readonly stop: 'user' | 'threshold' | 'failure' | 'done'
   readonly reason: string
   /** The threshold that was crossed: its place in the suite, and what was observed. */
   readonly threshold?: RunEvent['threshold'] & {}

@@ -1,8 +1,7 @@
 /** How a scenario's load changes while the run goes on. A change is announced first, and then confirmed. */
 
 import type { RunMs } from '../../base/clock.ts'
-import { LIMITS } from '../../base/limits.ts'
-import type { ScenarioFacts } from './facts.ts'
+import { mostRevisions, type ScenarioFacts } from './facts.ts'
 import { elapsedOf, event, isGone, isKnown, isSettled, withEvents } from './plan-facts.ts'
 import type { Draft, PlanInput } from './plan-input.ts'
 import type { Change, TableRevision } from './share-table.ts'
@@ -26,7 +25,7 @@ const CONFIRM_MS = 400
 export function reviseLoad(table: Draft, input: PlanInput): Draft | null {
   const pending = table.revisions.find(({ confirmed }) => !confirmed)
   if (pending !== undefined) return goOn(table, pending, input)
-  if (table.startAt === null || table.revisions.length >= LIMITS.revisionsPerRun) return null
+  if (table.startAt === null || table.revisions.length >= mostRevisions(input.facts)) return null
   // Slots that are on their way to another node come first, because nobody fires them. Every table in between would
   // make all nodes confirm again.
   if (!isSettled(table, input)) return null
@@ -43,8 +42,10 @@ function goOn(table: Draft, pending: TableRevision, input: PlanInput): Draft | n
   // A change is never confirmed after its time. A node that heard of it late, or that has gone meanwhile, may have
   // fired beyond that time.
   if (aheadMs > 0 && isKnownToAll(table, input)) {
-    const text = sentenceOf(pending, input.facts.scenarios[pending.scenario]!)
-    const events = withEvents(table.events, [event(pending.at, 'scaled', text)])
+    const facts = input.facts.scenarios[pending.scenario]!
+    // The hundreds of changes with which a value is held would push all else out of the events.
+    const told = facts.steered?.kind === 'hold' ? [] : [event(pending.at, 'scaled', sentenceOf(pending, facts))]
+    const events = withEvents(table.events, told)
     return { ...table, revisions: inOrder([...others, { ...pending, confirmed: true }]), events }
   }
   if (aheadMs >= CONFIRM_MS) return null
@@ -61,10 +62,10 @@ function inOrder(revisions: readonly TableRevision[]): readonly TableRevision[] 
   return revisions.toSorted((a, b) => a.at - b.at)
 }
 
-/** Gives a change its time. Null when the change would come too late, or is of no scenario. */
+/** Gives a change its time. Null when the change would come too late, is of no scenario, or asks for more than that allows. */
 function timed({ id, scenario, value }: Change, leadMs: number, table: Draft, input: PlanInput): TableRevision | null {
   const facts = input.facts.scenarios[scenario]
-  if (facts === undefined) return null
+  if (facts === undefined || value > (facts.steered?.most ?? value)) return null
   const own = table.revisions.filter((revision) => revision.scenario === scenario && revision.confirmed)
   const last = own.reduce((latest, { at }) => Math.max(latest, at), 0)
   const at = Math.max(Math.ceil(elapsedOf(table, input) + leadMs), last, facts.startMs)

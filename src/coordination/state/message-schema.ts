@@ -129,7 +129,7 @@ export const messageSchema = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('stop'),
     runId,
-    stop: z.enum(['user', 'threshold', 'failure']),
+    stop: z.enum(['user', 'threshold', 'failure', 'done']),
     reason: text,
     threshold: crossedThreshold.optional(),
   }),

@@ -173,7 +173,7 @@ export const table = z
     since: z.array(z.number().min(0).max(1e9)).max(100_000),
     unfired: z.array(z.int().min(0).max(LIMITS.divisions)).max(LIMITS.divisions).optional(),
     // A stored table may be from before changes of the load existed. Then it has none.
-    revisions: z.array(revision).max(LIMITS.revisionsPerRun).default([]),
+    revisions: z.array(revision).max(LIMITS.steeredRevisions).default([]),
     setup: chore.nullable().default(null),
     teardown: chore.nullable().default(null),
     startAt: time.nullable(),

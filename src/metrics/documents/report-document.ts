@@ -9,6 +9,7 @@ import type { MeasureUnit } from '../../suite/contents/measure-units.ts'
 import { type BuiltinLanguage, builtinLanguages } from '../../tasks/built-in/languages.ts'
 import type { DriverOf } from '../../tasks/language.ts'
 import type { ChoreReport, LoadRevision } from './run-course.ts'
+import type { SteeringReport } from './steering-document.ts'
 import type { CheckTotals, GroupReport, MeasureReport, Totals } from './totals.ts'
 import type { TracesReport } from './traces-document.ts'
 
@@ -219,7 +220,7 @@ export interface ReportSpan {
   readonly to: RunMs
 }
 
-export interface Report {
+export interface Report extends SteeringReport {
   readonly runId: RunId
   readonly suite: string
   /** What the run was tagged with when it was started; missing for nothing. */

@@ -21,6 +21,7 @@
 import { WINDOW_MS } from '../../base/clock.ts'
 import type { Suite } from '../../suite/contents/spec.ts'
 import type { Report, ReportHeader } from '../documents/report-document.ts'
+import { type Replay, replayOf } from '../steering/replay.ts'
 import { PlannedArrivals } from '../tallies/planned-arrivals.ts'
 import { Timeline } from '../tallies/timeline.ts'
 import { UserSeconds } from '../tallies/user-seconds.ts'
@@ -52,10 +53,12 @@ export function buildReport(header: ReportHeader, suite: Suite, seed: number, ba
 export class ReportBuilder {
   readonly #parts: HeadParts
   readonly #timeline: Timeline
+  readonly #steering: Replay | undefined
 
   constructor(asked: ReportHeader, suite: Suite, seed: number) {
     const header = withinSpan(asked)
     this.#timeline = new Timeline(header.participants)
+    this.#steering = replayOf(header, suite, seed)
     this.#parts = {
       header,
       suite,
@@ -71,13 +74,14 @@ export class ReportBuilder {
     const { held, users } = this.#parts
     const requests = held.add(batch)
     if (requests === null) return
+    this.#steering?.add(batch)
     this.#timeline.add(batch.sequence, requests)
     for (const window of requests) users[window.scenario]?.add(batch.sequence, window)
   }
 
   /** The report of what was added. Call it once, last. */
   build(): Report {
-    const head = reportHead(this.#parts)
+    const head = { ...reportHead(this.#parts), ...this.#steering?.report() }
     const { from, to } = head.span ?? { from: 0, to: head.durationMs }
     const report = { ...head, timeline: this.#timeline.points(Math.ceil(to / WINDOW_MS), from / WINDOW_MS) }
     return { ...report, digest: digestOf(report) }

@@ -7,6 +7,7 @@ import type { BootId } from '../../base/ids.ts'
 import { lastOf, missingIn } from '../../base/ranges.ts'
 import type { Suite } from '../../suite/contents/spec.ts'
 import type { ReportHead, ReportHeader } from '../documents/report-document.ts'
+import { type Helm, helmOf } from '../steering/helm.ts'
 import { PlannedArrivals } from '../tallies/planned-arrivals.ts'
 import { LastingFaults } from '../thresholds/lasting-faults.ts'
 import { AWAITED_SECONDS } from '../thresholds/running/complete-seconds.ts'
@@ -23,6 +24,7 @@ export interface NodeSeconds {
 
 export class RunningReport {
   #parts: Required<HeadParts>
+  readonly #helm: Helm | undefined
   /** The second that thresholds with `for` judge next. */
   #next = 0
 
@@ -30,6 +32,7 @@ export class RunningReport {
     const held = new HeldWindows(header, suite)
     const faults = new LastingFaults([...held.thresholds, ...held.breakingPoints.values()], null)
     const arrivals = new PlannedArrivals(suite, seed, header.revisions)
+    this.#helm = helmOf(suite, seed, header.revisions)
     this.#parts = { header, suite, seed, held, faults, arrivals, users: [] }
   }
 
@@ -38,6 +41,7 @@ export class RunningReport {
     this.#parts = { ...this.#parts, header }
     this.#parts.held.expect(header.participants)
     this.#parts.arrivals.revise(header.revisions)
+    this.#helm?.revise(header.revisions)
   }
 
   /** What has not been added, with all that is yet to be measured. */
@@ -50,13 +54,20 @@ export class RunningReport {
   /** A batch that comes after its second was judged counts for the whole, but not for that second. */
   add(batch: WindowBatch): void {
     const { held } = this.#parts
-    held.add(batch, batch.sequence < this.#next)
+    const isLate = batch.sequence < this.#next
+    if (held.add(batch, isLate) !== null && this.#helm !== undefined) {
+      const { participation } = held.nodes.find((node) => node.participation.bootId === batch.bootId)!
+      this.#helm.add(participation.node, batch, isLate)
+    }
     this.#closeBefore(held.newest - AWAITED_SECONDS)
   }
 
   #closeBefore(end: number): void {
     const { faults, held, header } = this.#parts
-    while (this.#next < end) faults.closeSecond(held.thresholdTallies, this.#next++, header.durationMs)
+    for (; this.#next < end; this.#next++) {
+      faults.closeSecond(held.thresholdTallies, this.#next, header.durationMs)
+      this.#helm?.close(this.#next, header.durationMs)
+    }
   }
 
   head(): ReportHead {
@@ -65,7 +76,7 @@ export class RunningReport {
       lostAt === null && lastOf(sequences) < lastSequence ? lastOf(sequences) : [],
     )
     this.#closeBefore(Math.min(newest, ...told) + 1)
-    const head = reportHead(this.#parts)
+    const head = { ...reportHead(this.#parts), ...this.#helm?.report() }
     // How many there will be is known when the nodes have had their last word.
     return { ...head, coverage: { ...head.coverage, windowsExpected: head.coverage.windowsReceived } }
   }

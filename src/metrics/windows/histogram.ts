@@ -226,6 +226,14 @@ export class Histogram {
     return values
   }
 
+  /** How many values are above one, as {@link percentile} tells them. */
+  countAbove(micros: number): number {
+    if (this.#max <= micros) return 0
+    let count = 0
+    for (let at = bucketIndex(this.#max); at >= 0 && highestValue(at) > micros; at--) count += this.#buckets[at]!
+    return count
+  }
+
   /** Standard deviation in microseconds, from the middles of the buckets; 0 when empty. */
   get stddev(): number {
     if (this.#count === 0) return 0

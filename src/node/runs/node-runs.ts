@@ -14,9 +14,9 @@ import type { Report, RunStatus } from '../../metrics/documents/report-document.
 import type { WindowBatch } from '../../metrics/windows/window.ts'
 import type { StorePort } from '../../stores/store-port.ts'
 import type { Shelf } from '../results/shelf.ts'
-import { AbortWatch } from './abort-watch.ts'
 import type { RunBook, SuiteCache } from './book/run-book.ts'
 import type { RunMaterial } from './book/run-material.ts'
+import { CoordinatorWatch } from './coordinator-watch.ts'
 import { Gathering } from './gathering.ts'
 import { isOver, tableOf } from './interrupted.ts'
 import { LiveRuns } from './live-runs.ts'
@@ -52,7 +52,7 @@ export class NodeRuns {
   readonly #live: LiveRuns
   readonly #reports: RunReports
   readonly #gathering: Gathering
-  readonly #aborts: AbortWatch
+  readonly #watch: CoordinatorWatch
   readonly #streams: RunStreams
   readonly #log: RunLog
   /** Runs whose figures are among the metrics: when they were last seen to go on. */
@@ -82,7 +82,7 @@ export class NodeRuns {
       isOver: (runId) => this.#isOver(runId),
     })
     const stored = (runId: RunId) => this.#live.stored(runId)
-    this.#aborts = new AbortWatch({ state, input, book, stored, gathering: this.#gathering })
+    this.#watch = new CoordinatorWatch({ state, input, book, stored, gathering: this.#gathering })
     this.#streams = new RunStreams({
       events: (runId) => (this.#run(runId) ?? parts.shelf.read(runId))?.table?.events ?? [],
       live: (runId) => this.#liveItem(runId),
@@ -240,7 +240,7 @@ export class NodeRuns {
     const page = book.open(runId, suite)
     if (run.table !== null) page.noteTable(run.table)
     this.#streams.changed(runId)
-    this.#aborts.progressed(runId)
+    this.#watch.progressed(runId)
     if (isActiveRun(run)) this.#shown.set(runId, this.#now)
     // Of a dormant run nobody tells what happens, only what has.
     this.#log.happened(runId, run.table?.events ?? [], run.dormant || this.#isOver(runId))
@@ -253,7 +253,7 @@ export class NodeRuns {
     const { runId } = batch
     this.#parts.book.page(runId)?.add(batch, this.#run(runId)?.table ?? null)
     this.#gathering.progressed(runId)
-    this.#aborts.progressed(runId)
+    this.#watch.progressed(runId)
   }
 
   /** All windows of a run are here that will ever be. */
@@ -271,7 +271,7 @@ export class NodeRuns {
     }
     this.#streams.tick()
     this.#reports.settleInterrupted()
-    this.#aborts.tick()
+    this.#watch.tick()
   }
 
   #liveItem(runId: RunId) {

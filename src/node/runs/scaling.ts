@@ -12,7 +12,7 @@ import { isEnded, type TableRevision } from '../../coordination/shares/share-tab
 import type { Input } from '../../coordination/state/io.ts'
 import type { RunState } from '../../coordination/state/run-state.ts'
 import type { CoreState } from '../../coordination/state/state.ts'
-import type { Scenario, Suite } from '../../suite/contents/spec.ts'
+import { type Scenario, type Suite, steeringOf } from '../../suite/contents/spec.ts'
 import { mostWithRows } from '../../suite/data/user-rows.ts'
 import { parseRate } from '../../suite/notation/units.ts'
 import { isOver } from './interrupted.ts'
@@ -44,6 +44,7 @@ export class Scaling {
     const suite = this.#parts.suite(runId)
     if (suite === undefined) throw new VajraError('RUN_UNKNOWN', `this node does not know run ${runId}`)
     const scenario = scenarioOf(suite, request)
+    refuseSteered(scenario)
     const value = loadOf(scenario, request, mostWithRows(scenario, suite.data))
     const elapsed = this.#elapsed(run)
     if (elapsed + state().config.timing.scaleLeadMs >= scenario.startMs + scenario.durationMs) {
@@ -51,7 +52,9 @@ export class Scaling {
         hint: `a change takes effect ${state().config.timing.scaleLeadMs / 1000} s after it was asked for`,
       })
     }
-    if (run.changes.length >= LIMITS.changesAtOnce || (run.table?.revisions.length ?? 0) >= LIMITS.revisionsPerRun) {
+    const revisions = run.table?.revisions ?? []
+    const byHand = revisions.filter((one) => run.facts.scenarios[one.scenario]?.steered === undefined)
+    if (run.changes.length >= LIMITS.changesAtOnce || byHand.length >= LIMITS.revisionsPerRun) {
       throw new VajraError('CHANGE_INVALID', `run ${runId} has been changed as often as is allowed`, {
         hint: `at most ${LIMITS.revisionsPerRun} changes a run, ${LIMITS.changesAtOnce} at a time`,
       })
@@ -106,6 +109,14 @@ function scenarioOf({ scenarios }: Suite, { scenario }: ScaleRequest): Scenario 
   if (found !== undefined) return found
   const message = scenario === undefined ? 'which scenario?' : `the run has no scenario ${JSON.stringify(scenario)}`
   throw new VajraError('CHANGE_INVALID', message, { hint: `it has: ${names}` })
+}
+
+function refuseSteered({ name, load }: Scenario): void {
+  const steering = steeringOf(load)
+  if (steering === undefined) return
+  throw new VajraError('CHANGE_INVALID', `the rate of scenario ${name} is set by its \`${steering.kind}\``, {
+    hint: 'stop the run, and start one with other bounds or with a rate',
+  })
 }
 
 /** @param withRows how many users have a row of data of their own, where each needs one */

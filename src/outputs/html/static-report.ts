@@ -22,6 +22,7 @@ import {
   thresholdsTable,
 } from '../overview/tables.ts'
 import { traceTables } from '../overview/trace-tables.ts'
+import { trialsTable } from '../overview/trials-table.ts'
 import { html, INK, type Markup } from './markup.ts'
 import { staticCharts } from './static-charts.ts'
 
@@ -37,7 +38,7 @@ const MOST_ROWS = 200
 export function staticReport({ report, verdict, lines }: OverviewDocument, series: SeriesDocument): Markup {
   const sections = [
     html`<h1><font size="5">${breakable(report.suite)}</font></h1>${muted(factsOf(report).join(' · '))}${verdictBox(verdict)}`,
-    ...[thresholdsTable, stepsTable].flatMap((of) => table(of(report))),
+    ...[trialsTable, thresholdsTable, stepsTable].flatMap((of) => table(of(report))),
     ...staticCharts(series, lines, hasEnded(report) ? report.durationMs : undefined),
     ...[errorsTable, checksTable, measuresTable].flatMap((of) => table(of(report))),
     ...traceTables(report).flatMap(table),

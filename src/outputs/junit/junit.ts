@@ -8,13 +8,19 @@ import { nothingSucceeded } from '../../metrics/documents/nothing-succeeded.ts'
 import type { Report, ThresholdResult } from '../../metrics/documents/report-document.ts'
 import { formatCount } from '../../suite/notation/format.ts'
 import { explainFailure } from '../../tasks/built-in/explain.ts'
+import { limitTrouble } from '../terminal/steering/limit-words.ts'
 import { codeFailures, codeNotes } from '../terminal/summary/code-notes.ts'
 import { saturationText } from '../terminal/summary/generator.ts'
 import { observedText, stoppedText } from '../terminal/summary/thresholds.ts'
 
 /** Renders a report as JUnit XML. Times are seconds; ends with a line break. */
 export function renderJunit(report: Report): string {
-  const cases = [runCase(report), ...choreCases(report), ...report.thresholds.map((one) => thresholdCase(report, one))]
+  const cases = [
+    runCase(report),
+    ...choreCases(report),
+    ...limitCases(report),
+    ...report.thresholds.map((one) => thresholdCase(report, one)),
+  ]
   const failures = cases.filter(({ outcome }) => outcome === 'failure').length
   const skipped = cases.filter(({ outcome }) => outcome === 'skipped').length
   const counts = `tests="${cases.length}" failures="${failures}" errors="0"`
@@ -97,6 +103,10 @@ function choreCases(report: Report): TestCase[] {
     if (chore === undefined) return []
     return [testCase(report, 'run', `${name} succeeds`, chore.ok ? '' : (chore.error ?? 'its outcome is not known'))]
   })
+}
+
+function limitCases(report: Report): TestCase[] {
+  return report.limit === undefined ? [] : [testCase(report, 'run', 'finds a limit', limitTrouble(report.limit) ?? '')]
 }
 
 function thresholdCase(report: Report, threshold: ThresholdResult): TestCase {

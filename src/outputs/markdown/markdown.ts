@@ -19,6 +19,7 @@ import {
   words,
 } from '../overview/tables.ts'
 import { traceTables } from '../overview/trace-tables.ts'
+import { trialsTable } from '../overview/trials-table.ts'
 import { verdictOn } from '../overview/verdict.ts'
 import { plain } from './plain.ts'
 
@@ -44,6 +45,7 @@ export function renderMarkdown(report: ReportHead, comparison?: ComparisonDocume
         reasons.map((one) => `- ${MARKS[one.colour]} ${plain(one.text)}`),
         most,
       ),
+      ...section(trialsTable(report), most),
       ...section(thresholdsTable(report), most),
       ...(comparison === undefined ? [] : comparisonBlocks(comparison, most)),
       ...section(stepsTable(report), most),

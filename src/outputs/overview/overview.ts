@@ -7,7 +7,7 @@ import { parseThresholdExpression } from '../../metrics/thresholds/threshold.ts'
 import type { MetricName } from '../../metrics/thresholds/threshold-metrics.ts'
 import { parseMetricSelector } from '../../metrics/thresholds/threshold-selector.ts'
 import { round3 } from '../../metrics/windows/rounding.ts'
-import type { Suite } from '../../suite/contents/spec.ts'
+import { type Suite, steeringOf } from '../../suite/contents/spec.ts'
 import { loadProfile } from '../../suite/load/planned/planned-load.ts'
 import { hasEnded } from './standing.ts'
 import { verdictOn } from './verdict.ts'
@@ -64,7 +64,7 @@ function loadsOf(
       scenario: name,
       model: load.model,
       value: load.model === 'open' ? round3(value) : Math.round(value),
-      changeable: status === 'running' && !isOver,
+      changeable: status === 'running' && !isOver && steeringOf(load) === undefined,
     }
   })
 }

@@ -6,6 +6,7 @@ import type { Verdict } from '../../metrics/documents/overview-document.ts'
 import type { ReportHead, ThresholdResult, Totals } from '../../metrics/documents/report-document.ts'
 import { parseMetricSelector } from '../../metrics/thresholds/threshold-selector.ts'
 import { formatCount, formatPercent, formatRunTime } from '../../suite/notation/format.ts'
+import { toldSteering } from '../terminal/steering/told.ts'
 import { codeFailures, codeNotes } from '../terminal/summary/code-notes.ts'
 import { saturationTexts } from '../terminal/summary/generator.ts'
 import { observedText, stoppedText } from '../terminal/summary/thresholds.ts'
@@ -35,7 +36,12 @@ export function verdictOn(report: ReportHead, final: boolean): Verdict {
   const { scheduled, succeeded, failed } = report.totals
   const hasFigures = succeeded + failed > 0 || report.scenarios.some(({ iterations }) => (iterations?.sent ?? 0) > 0)
   const isEarly = !final && !hasFigures && report.totals.dropped === 0
-  const outcome = worstFirst([...courseOf(report, isEarly), ...thresholdsOf(report, final), ...failuresOf(report)])
+  const outcome = worstFirst([
+    ...courseOf(report, isEarly),
+    ...steeringOf(report, final),
+    ...thresholdsOf(report, final),
+    ...failuresOf(report),
+  ])
   if (isEarly && outcome[0]?.colour !== 'red') return { colour: 'amber', headline: earlyWords(report), reasons: [] }
   const doubts = worstFirst(doubtsOf(report, final))
   const all = worstFirst([...outcome, ...doubts, ...(scheduled > 0 ? [accountOf(report.totals)] : [])])
@@ -90,9 +96,17 @@ function problemBrief(report: ReportHead): string {
   return report.setup?.ok === false ? 'the setup failed' : 'the teardown failed'
 }
 
-function thresholdsOf({ thresholds }: ReportHead, final: boolean): Finding[] {
+/** What the run was for, where its load is steered. */
+function steeringOf(report: ReportHead, final: boolean): Finding[] {
+  const told = toldSteering(report, final)
+  if (told === undefined) return []
+  const { colour, sentence, notes } = told
+  return [{ colour, brief: sentence.split(';')[0]!, texts: [sentence, ...notes].map(capital) }]
+}
+
+function thresholdsOf({ thresholds, limit, hold }: ReportHead, final: boolean): Finding[] {
   const all = count(thresholds.length, 'threshold', 'thresholds')
-  if (thresholds.length === 0) return [NO_THRESHOLDS]
+  if (thresholds.length === 0) return (limit ?? hold) ? [] : [NO_THRESHOLDS]
   const broken = thresholds.filter(({ ok }) => !ok)
   const open = broken.filter((one) => outcomeOf(one, final).colour === 'amber')
   const crossed = broken.filter((one) => !open.includes(one))
@@ -119,6 +133,8 @@ function told(result: ThresholdResult, how: string): string {
 
 /** Failures are a matter for thresholds. Where none is about all of them, nobody has said that they may be. */
 function failuresOf(report: ReportHead): Finding[] {
+  // A search overloads the target on purpose.
+  if (report.limit !== undefined) return []
   const { succeeded, failed, checks } = report.totals
   const judged = report.thresholds.flatMap(({ metric }) => {
     const selector = parseMetricSelector(metric)
@@ -204,6 +220,8 @@ function fewOf(texts: readonly string[]): readonly string[] {
 }
 
 const ended = (text: string): string => (/[.…?]$/.test(text) ? text : `${text}.`)
-const sentence = (text: string): string => ended(text.charAt(0).toUpperCase() + text.slice(1))
+/** The name of a figure stays as it is written. */
+const capital = (text: string): string => (/^\S*[({]/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1))
+const sentence = (text: string): string => ended(capital(text))
 /** A name that a text begins with stays as it is written. */
 const begun = (text: string): string => (/^(none of|the) /.test(text) ? sentence(text) : text)

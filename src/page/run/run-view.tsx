@@ -20,6 +20,7 @@ import { KeyFigures } from './tables/key-figures.tsx'
 import { NodeSpans } from './tables/node-spans.tsx'
 import { partOf } from './tables/scope.ts'
 import { StepsTable } from './tables/steps-table.tsx'
+import { Trials } from './tables/trials.tsx'
 import { useFigures } from './use-figures.ts'
 import { usePrinting } from './use-printing.ts'
 import './run.css'
@@ -115,6 +116,7 @@ function Selected(props: RunViewProps & { overview: OverviewDocument; failing: b
             <StepsTable span={figures.span} scope={selection} onScope={selectScope} />
             <Iterations report={overview.report} />
           </TimeCharts>
+          <Trials overview={overview} />
           {liveNodes && !overview.final ? (
             liveNodes(figures.span, overview)
           ) : (

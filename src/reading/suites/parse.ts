@@ -5,6 +5,7 @@
 import { abilityOf, type NamedTask } from '../../base/abilities.ts'
 import type { Problem, Remark } from '../../base/errors.ts'
 import { LIMITS } from '../../base/limits.ts'
+import { steeringProblems, steeringWarnings } from '../../metrics/steering/written/steering-rules.ts'
 import { selectionProblems } from '../../metrics/thresholds/threshold-rules.ts'
 import type { OutputLanguage } from '../../outputs/language.ts'
 import { readOutputs } from '../../outputs/written/suite-outputs.ts'
@@ -108,13 +109,14 @@ export function parseSuite(source: SuiteText, options: ParseSuiteOptions = {}): 
   const suite = withNeeds(attachments.length === 0 ? built : withCodeChores({ ...built, attachments }, timeouts), named)
   problems.push(
     ...selectionProblems(suite),
+    ...steeringProblems(suite),
     ...userRowProblems(suite),
     ...windowProblems(suite),
     ...divisionProblems(suite),
   )
   if (problems.length > 0) return { ok: false, problems: told(inOrder(problems, keys)) }
   const warnings = remarks.flatMap(({ isWarning, ...warning }) => (isWarning === true ? [warning] : []))
-  warnings.push(...idleWarnings(suite))
+  warnings.push(...idleWarnings(suite), ...steeringWarnings(suite))
   return { ok: true, suite: deepFreeze(suite), document: deepFreeze(document), warnings: told(warnings) }
 }
 

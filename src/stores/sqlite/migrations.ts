@@ -65,6 +65,8 @@ const STEPS: readonly string[] = [
    ALTER TABLE marks ADD COLUMN baseline_at REAL;`,
   // Batches may be of version 5 from here on.
   '',
+  // Loads may be steered from here on, with more changes than earlier programs read.
+  '',
 ]
 
 /** The schema version this program writes. */

@@ -40,6 +40,33 @@ export interface SineSegment {
 
 export type RateSegment = RampSegment | SineSegment
 
+/** What the rates of a steered load have in common; arrivals per second. */
+interface SteeredRates {
+  readonly from: number
+  readonly least: number
+  readonly most: number
+}
+
+/** `find`: the search for the highest rate that keeps some conditions. */
+export interface Finding extends SteeredRates {
+  readonly kind: 'find'
+  /** As written: `p(95)<200ms`, `failed<1%`. */
+  readonly until: readonly string[]
+  /** For how long the rate that is found must have held. */
+  readonly forMs: number
+  /** How much higher than it the lowest rate that broke may be, as a fraction. */
+  readonly precision: number
+}
+
+/** `hold`: the rate that keeps figures at their values. */
+export interface Holding extends SteeredRates {
+  readonly kind: 'hold'
+  /** As written: `p(95)` and `200ms`. */
+  readonly values: readonly (readonly [figure: string, value: string])[]
+}
+
+export type Steering = Finding | Holding
+
 /** Open model: arrivals come at a rate, whatever the target does. The warm-up comes before the segments. */
 export interface OpenLoad {
   readonly model: 'open'
@@ -51,6 +78,8 @@ export interface OpenLoad {
   readonly arrivals: 'even' | 'poisson'
   /** Requests in flight on one node before further arrivals are dropped. */
   readonly maxInFlight: number
+  /** The coordinator changes the rate by what is measured, and the segments have the first one. Left out where it does not. */
+  readonly steering?: Steering
 }
 
 /** A piece of the course of users: their number moves linearly from `fromUsers` to `toUsers` over `durationMs`. */
@@ -87,6 +116,10 @@ export function limitOf(load: Load): number | undefined {
   if (load.model === 'open') return undefined
   const { users, iterations, iterationsPerUser } = load
   return iterations ?? (iterationsPerUser === undefined ? undefined : users * iterationsPerUser)
+}
+
+export function steeringOf(load: Load): Steering | undefined {
+  return load.model === 'open' ? load.steering : undefined
 }
 
 export interface Scenario {

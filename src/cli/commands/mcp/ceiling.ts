@@ -40,7 +40,7 @@ function rhythmMs({ thinkTimeMs, segments, repeat, users }: ClosedLoad, pacingMs
 
 /** Most iterations that begin within one second. Whole ones: a rare one still sends all its requests in a row. */
 function iterationsASecond({ load, pacingMs }: Scenario): number {
-  if (load.model === 'open') return Math.ceil(createProfile(load).peakRate)
+  if (load.model === 'open') return Math.ceil(load.steering?.most ?? createProfile(load).peakRate)
   const inAll = load.warmupMs === 0 ? (limitOf(load) ?? Infinity) : Infinity
   return Math.min(inAll, load.users * Math.ceil(1000 / rhythmMs(load, pacingMs)))
 }

@@ -130,13 +130,15 @@ function counted(count: number, noun: string): string {
   return `${formatCount(count)} ${noun}${count === 1 ? '' : 's'}`
 }
 
+const STEERED = { find: 'finds its limit', hold: 'follows the target' } as const
+
 function summaryText(summary: NonNullable<ValidationDocument['summary']>): string {
   const scenarios = summary.scenarios.map((scenario) => {
-    const { name, startMs, durationMs, planned, users, peakRate, steps } = scenario
+    const { name, startMs, durationMs, planned, users, peakRate, steered, steps } = scenario
     const what = steps === undefined ? 'request' : 'iteration'
     const load =
       users === null
-        ? `${counted(planned ?? 0, what)}, at most ${rateScale(peakRate ?? 0).label(peakRate ?? 0)}`
+        ? `${steered === undefined ? counted(planned ?? 0, what) : STEERED[steered]}, at most ${rateScale(peakRate ?? 0).label(peakRate ?? 0)}`
         : `${planned === null ? '' : `${counted(planned, what)} by `}at most ${counted(users, 'user')}`
     // A script is one step to the suite, however many calls it will make.
     const length = steps === undefined || steps === 1 ? '' : `, ${counted(steps, 'step')}`

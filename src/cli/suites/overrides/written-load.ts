@@ -1,6 +1,6 @@
 /** Another load for scenarios of a suite, from `--rate`, `--users` and `--duration`. */
 
-import { lengthOf } from '../../../suite/load/written/load-rules.ts'
+import { isSteered, lengthOf } from '../../../suite/load/written/load-rules.ts'
 import { isMap, type RawMap } from '../../../suite/notation/raw.ts'
 import { formatPath, show } from '../../../suite/notation/show.ts'
 import { closest } from '../../../suite/notation/suggest.ts'
@@ -105,7 +105,7 @@ function changedScenario(scenario: RawMap, load: RawMap, { rate, users, duration
 
 /** How long the measured part is, as a suite has it; undefined where that cannot be read. */
 function plannedDuration(load: RawMap): unknown {
-  if (load.stages === undefined && load.profile === undefined) return load.duration
+  if (load.stages === undefined && load.profile === undefined && !isSteered(load)) return load.duration
   const length = lengthOf({ ...load, warmup: undefined })
   return length === undefined ? undefined : `${length}ms`
 }

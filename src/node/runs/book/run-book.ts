@@ -7,13 +7,13 @@ import { withBaseline } from '../../../metrics/baseline/baseline-thresholds.ts'
 import type { Report } from '../../../metrics/documents/report-document.ts'
 import { RunAccumulator } from '../../../metrics/report/accumulator.ts'
 import type { Teller } from '../../../metrics/thresholds/running/complete-seconds.ts'
-import { ThresholdWatch } from '../../../metrics/thresholds/running/threshold-watch.ts'
 import type { WindowBatch } from '../../../metrics/windows/window.ts'
 import { parseSuite } from '../../../reading/suites/parse.ts'
 import type { Suite } from '../../../suite/contents/spec.ts'
 import { endWithRows } from '../../../suite/load/planned/data-end.ts'
 import { seedOf } from '../../firing/run-workers.ts'
 import { Backlog, type Told } from './backlog.ts'
+import { RunWatch } from './run-watch.ts'
 
 /** Parsed suites kept by their text: a run's record is seen several times on its way in. */
 const PARSED_LIMIT = 64
@@ -46,7 +46,7 @@ export class RunPage {
   /** The final report, once it is built. */
   report: Report | undefined
   #accumulator: Backlog<RunAccumulator> | undefined
-  #watch: Backlog<ThresholdWatch> | undefined
+  #watch: Backlog<RunWatch> | undefined
   /** The table that the watch knows who takes part from. */
   #watchTable: ShareTable | undefined
   /** How many changes of the load the watch was begun with. */
@@ -95,15 +95,15 @@ export class RunPage {
     await this.#accumulator?.ended
   }
 
-  /** Whether thresholds that may end the run are watched here. */
+  /** Whether the run's seconds are watched here. */
   get isWatched(): boolean {
     return this.#watch !== undefined
   }
 
-  /** What watches the thresholds that may end the run; undefined while it is being made from the stored batches. */
-  watch(stored: () => Iterable<WindowBatch>, table: ShareTable): ThresholdWatch | undefined {
+  /** What watches them; undefined while it is being made from the stored batches. */
+  watch(stored: () => Iterable<WindowBatch>, table: ShareTable): RunWatch | undefined {
     if (this.#watch === undefined) {
-      const made = new ThresholdWatch(this.suite, seedOf(this.runId), revisionsIn(table))
+      const made = new RunWatch(this.suite, seedOf(this.runId), revisionsIn(table))
       this.#watch = new Backlog(made, ofMembers(stored(), table), (node, batch) => made.add(node, batch))
       this.#watchTable = undefined
       this.#watchedRevisions = revisionsIn(table).length

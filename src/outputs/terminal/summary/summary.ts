@@ -4,6 +4,8 @@
  */
 
 import type { Report } from '../../../metrics/documents/report-document.ts'
+import { answerLines, steeringLines } from '../steering/lines.ts'
+import { toldSteering } from '../steering/told.ts'
 import { styleFor } from '../style.ts'
 import { coverageLines, eventLines } from './coverage.ts'
 import { measureLines } from './measures.ts'
@@ -26,7 +28,9 @@ export function renderSummary(report: Report, options: SummaryOptions): string {
     width: Math.max(60, options.width),
     isOfSpan: report.span !== undefined,
   }
+  const steering = toldSteering(report, ['completed', 'failed', 'stopped'].includes(report.status))
   return [
+    ...(steering ? section(page, steering.title, steeringLines(page, steering)) : []),
     ...section(page, 'thresholds', thresholdLines(page, report)),
     ...section(page, 'totals', totalsLines(page, report)),
     ...section(page, 'measures', measureLines(page, report)),
@@ -35,5 +39,6 @@ export function renderSummary(report: Report, options: SummaryOptions): string {
     ...section(page, 'nodes', coverageLines(page, report)),
     ...section(page, 'events', eventLines(page, report)),
     ...verdictLines(page, report),
+    ...(steering ? answerLines(page, steering) : []),
   ].join('\n')
 }

@@ -20,6 +20,8 @@ export interface ScenarioSummary {
   readonly users: number | null
   /** Highest rate, arrivals per second; null for a closed model. */
   readonly peakRate: number | null
+  /** The rate follows what is measured, up to `peakRate`; missing where it is planned. */
+  readonly steered?: 'find' | 'hold'
   /** Steps that an iteration may take; missing where each is one request. */
   readonly steps?: number
 }
@@ -53,6 +55,10 @@ function summarizeLoad(scenario: Scenario): ScenarioSummary {
       users: load.users,
       peakRate: null,
     }
+  }
+  if (load.steering !== undefined) {
+    const { kind: steered, most } = load.steering
+    return { name, model: 'open', startMs, durationMs, planned: null, users: null, peakRate: most, steered }
   }
   const profile = createProfile(load)
   const warmup = profile.arrivalsBefore(load.warmupMs)

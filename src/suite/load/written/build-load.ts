@@ -5,18 +5,21 @@ import { customSegments, flat, lasting, stepRates } from './curves.ts'
 import { MOST_MS, rateFor } from './load-end.ts'
 import { DEFAULT_MAX_IN_FLIGHT, type ShapedLoad } from './load-shape.ts'
 import { CURVE_NAMES, type Curve, type ShapedProfile } from './profile-shape.ts'
+import { buildFinding, buildHolding } from './steering-shape.ts'
 
 /** Builds a load. Only for loads without problems. */
 export function buildLoad(load: ShapedLoad, scenarioMaxInFlight: number | undefined): Load {
   const warmupMs = load.warmup ?? 0
   if (load.users !== undefined || hasUsers(load.stages)) return buildClosedLoad(load, warmupMs)
+  const steering = (load.find && buildFinding(load.find)) ?? (load.hold && buildHolding(load.hold))
   return {
     model: 'open',
     warmupMs,
-    segments: rateSegments(load),
+    segments: steering === undefined ? rateSegments(load) : [flat(load.duration ?? MOST_MS, steering.from)],
     repeat: load.repeat ?? 1,
     arrivals: load.arrivals ?? 'even',
     maxInFlight: load.maxInFlight ?? scenarioMaxInFlight ?? DEFAULT_MAX_IN_FLIGHT,
+    ...(steering && { steering }),
   }
 }
 

@@ -1,6 +1,6 @@
 /** Loads that end with a number of iterations: how long they are planned to be. */
 
-/** Users that have a number of iterations, and no `duration`, are cut after this long, in milliseconds. */
+/** Users that have a number of iterations, and steered loads, are cut without a `duration` after this long, in milliseconds. */
 export const MOST_MS = 600_000
 
 interface Constant {

@@ -1,10 +1,10 @@
 /**
- * What the keys of a load mean together: exactly one of rate, stages, profile and users, with the keys that go with it.
+ * What the keys of a load mean together: exactly one kind of load, with the keys that go with it.
  */
 
 import type { Problem } from '../../../base/errors.ts'
 import { LIMITS } from '../../../base/limits.ts'
-import { type RawMap, rawDuration, rawRate } from '../../notation/raw.ts'
+import { mapOf, type RawMap, rawDuration, rawRate } from '../../notation/raw.ts'
 import { formatPath, oneOf } from '../../notation/show.ts'
 import { isMisspelled } from '../../notation/suggest.ts'
 import { formatDuration } from '../../notation/units.ts'
@@ -14,7 +14,7 @@ import { profileLength, profileProblems } from './profile-rules.ts'
 import { stageKey, stageProblems, stagesLength } from './stage-rules.ts'
 
 /** Words of a problem for a load: its key, or where one key has two meanings, more. */
-type Kind = 'rate' | 'stages' | 'stages of users' | 'profile' | 'users'
+type Kind = 'rate' | 'stages' | 'stages of users' | 'profile' | 'users' | 'find' | 'hold'
 
 /** The keys that go with each kind of load, the kind's own aside. */
 const COMPANIONS: Readonly<Record<Kind, readonly string[]>> = {
@@ -23,11 +23,13 @@ const COMPANIONS: Readonly<Record<Kind, readonly string[]>> = {
   'stages of users': ['startUsers', 'repeat', 'warmup', 'thinkTime'],
   profile: ['duration', 'repeat', 'warmup', 'arrivals', 'maxInFlight'],
   users: ['duration', 'iterations', 'iterationsPerUser', 'warmup', 'thinkTime'],
+  find: ['duration', 'warmup', 'arrivals', 'maxInFlight'],
+  hold: ['duration', 'warmup', 'arrivals', 'maxInFlight'],
 }
 
 const KINDS = Object.keys(COMPANIONS) as readonly Kind[]
 /** The keys of which a load has exactly one. */
-const KEYS = ['rate', 'stages', 'profile', 'users'] as const
+const KEYS = ['rate', 'stages', 'profile', 'users', 'find', 'hold'] as const
 
 /** Why a key does not go with the load's kind. */
 const REASONS: Readonly<Record<string, string>> = {
@@ -36,7 +38,7 @@ const REASONS: Readonly<Record<string, string>> = {
   startUsers: 'only `stages` of users start from a number of them',
   repeat: 'a longer `duration` is the same',
   thinkTime: 'only `users` think',
-  iterations: 'a course of stages or a profile says how many there are',
+  iterations: 'the course of the load says how many there are',
   iterationsPerUser: 'only `users` make iterations one after the other',
   arrivals: 'users arrive when their answers have come',
   maxInFlight: 'each user has at most one request in flight',
@@ -49,7 +51,8 @@ export function loadProblems(load: RawMap, path: readonly PropertyKey[]): Proble
   const keys = Object.keys(load)
   if (first === undefined) {
     if (KEYS.some((wanted) => isMisspelled(wanted, keys, LOAD_WORDS))) return []
-    const hint = 'give `rate` and `duration`, or `stages`, or `profile`, or `users` and `duration`'
+    const hint =
+      'give `rate` and `duration`, or `stages`, or `profile`, or `users` and `duration`; or `find`, or `hold`'
     return [{ path: formatPath(path), message: 'none of `rate`, `stages`, `profile` and `users` is given', hint }]
   }
   if (given.length > 1) {
@@ -61,6 +64,7 @@ export function loadProblems(load: RawMap, path: readonly PropertyKey[]): Proble
   const problems = companionProblems(load, kind, path)
   if (first === 'stages') problems.push(...stageProblems(load, path))
   if (kind === 'profile') problems.push(...profileProblems(load.profile, load.duration, path))
+  if (kind === 'find' || kind === 'hold') problems.push(...steeredRateProblems(load[kind], [...path, kind]))
   const total = lengthOf(load)
   if (total !== undefined && total > LIMITS.durationMs) {
     const what = load.repeat === undefined ? 'load' : 'all rounds of the load'
@@ -69,6 +73,22 @@ export function loadProblems(load: RawMap, path: readonly PropertyKey[]): Proble
   }
   return problems
 }
+
+function steeredRateProblems(steering: unknown, path: readonly PropertyKey[]): Problem[] {
+  const rates = mapOf(steering)
+  const [low, high] = ASCENDING.find(([a, b]) => (rawRate(rates[a]) ?? 0) > (rawRate(rates[b]) || Infinity)) ?? []
+  if (low === undefined) return []
+  const message = `${rates[low]} is above \`${high}\`, which is ${rates[high]}`
+  return [
+    { path: formatPath([...path, low]), message, hint: 'it begins at `from`, and stays between `least` and `most`' },
+  ]
+}
+
+const ASCENDING = [
+  ['from', 'most'],
+  ['least', 'from'],
+  ['least', 'most'],
+] as const
 
 function companionProblems(load: RawMap, kind: Kind, path: readonly PropertyKey[]): Problem[] {
   const problems: Problem[] = []
@@ -126,7 +146,9 @@ export function lengthOf(load: RawMap): number | undefined {
   return warmup + repeat * round
 }
 
-function roundLength({ stages, profile, rate, duration, iterations, iterationsPerUser }: RawMap): number | undefined {
+function roundLength(load: RawMap): number | undefined {
+  const { stages, profile, rate, duration, iterations, iterationsPerUser } = load
+  if (isSteered(load) && duration === undefined) return MOST_MS
   if (stages !== undefined) return stagesLength(stages)
   if (profile !== undefined) return profileLength(profile, duration)
   if (duration !== undefined || (iterations ?? iterationsPerUser) === undefined) return rawDuration(duration)
@@ -135,6 +157,11 @@ function roundLength({ stages, profile, rate, duration, iterations, iterationsPe
   return perSecond === undefined || typeof iterations !== 'number'
     ? undefined
     : rateFor(iterations, perSecond).durationMs
+}
+
+/** Whether the rate of a load given raw follows what is measured. */
+export function isSteered({ find, hold }: RawMap): boolean {
+  return find !== undefined || hold !== undefined
 }
 
 /** Whether a load given raw is one of users. */

@@ -4,10 +4,11 @@
 
 import * as z from 'zod'
 import { LIMITS } from '../../../base/limits.ts'
-import { strayKeys } from '../../notation/issues.ts'
+import { keysWithin, strayKeys } from '../../notation/issues.ts'
 import { durationLeaf, rateLeaf } from '../../notation/leaves.ts'
 import { LOAD_WORDS, STAGE_WORDS } from './other-words.ts'
 import { profileSchema } from './profile-shape.ts'
+import { findSchema, holdSchema } from './steering-shape.ts'
 
 /** In-flight requests of a scenario on one node, where the suite does not say. */
 export const DEFAULT_MAX_IN_FLIGHT = 10_000
@@ -62,6 +63,8 @@ const LOAD_CHOICES = [
   { required: ['stages'] },
   { required: ['profile'] },
   { required: ['users'], anyOf: ENDS.map((key) => ({ required: [key] })) },
+  { required: ['find'] },
+  { required: ['hold'] },
 ]
 
 /** Shape of a load. */
@@ -76,7 +79,7 @@ export const loadSchema = z
     duration: durationLeaf({
       title: 'Duration',
       description:
-        'Length of the measured part, after the warm-up. Goes with `rate`, `users` and `profile`; of a repeated one, the length of one round.',
+        'Length of the measured part, after the warm-up. Goes with `rate`, `users` and `profile`; of a repeated one, the length of one round. With `hold` 10m unless given; with `find`, how long the search may take.',
       least: 1,
       most: LIMITS.durationMs,
     }).optional(),
@@ -121,6 +124,8 @@ export const loadSchema = z
       })
       .optional(),
     profile: profileSchema.optional(),
+    find: findSchema.optional(),
+    hold: holdSchema.optional(),
     repeat: z
       .int()
       .min(1)
@@ -190,7 +195,7 @@ export const loadSchema = z
   })
   .meta({
     title: 'Load',
-    description: 'Exactly one of `rate`, `stages`, `profile` and `users`.',
+    description: 'Exactly one of `rate`, `stages`, `profile`, `users`, `find` and `hold`.',
     examples: [{ rate: '500/s', duration: '30s' }],
     oneOf: LOAD_CHOICES,
   })
@@ -199,6 +204,7 @@ strayKeys.add(loadSchema, {
   name: 'load',
   beside: ['steps', 'mix', 'pacing', 'delayAfter'],
   synonyms: LOAD_WORDS,
+  within: keysWithin('find', findSchema),
 })
 
 /** A load of the right shape, with quantities read: milliseconds and arrivals per second. */

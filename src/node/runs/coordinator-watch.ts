@@ -1,6 +1,6 @@
 /**
- * Ends runs whose thresholds say so: the coordinator looks at them as soon as a second is complete. Where windows come
- * to keepers, it asks for all of them.
+ * Ends runs whose thresholds say so, and changes loads that are steered: the coordinator looks at them as soon as a second
+ * is complete. Where windows come to keepers, it asks for all of them.
  */
 
 import type { RunId } from '../../base/ids.ts'
@@ -13,12 +13,13 @@ import type { Crossing } from '../../metrics/thresholds/running/threshold-watch.
 import type { WindowBatch } from '../../metrics/windows/window.ts'
 import { observedText } from '../../outputs/terminal/summary/thresholds.ts'
 import type { RunBook } from './book/run-book.ts'
+import { needsWatch } from './book/run-watch.ts'
 import type { Gathering } from './gathering.ts'
 
 /** Seconds after which windows that nobody has sent are not waited for any more. */
 const PATIENCE_TICKS = 5
 
-export interface AbortWatchParts {
+export interface CoordinatorWatchParts {
   readonly state: () => CoreState
   readonly book: RunBook
   readonly gathering: Gathering
@@ -26,13 +27,13 @@ export interface AbortWatchParts {
   readonly input: (input: Input) => void
 }
 
-export class AbortWatch {
-  readonly #parts: AbortWatchParts
+export class CoordinatorWatch {
+  readonly #parts: CoordinatorWatchParts
   readonly #looks = new Set<RunId>()
   /** Ticks for which windows from before were waited for. */
   readonly #waited = new Map<RunId, number>()
 
-  constructor(parts: AbortWatchParts) {
+  constructor(parts: CoordinatorWatchParts) {
     this.#parts = parts
   }
 
@@ -78,7 +79,8 @@ export class AbortWatch {
 
   #isWatched(runId: RunId, run: RunState): boolean {
     if (run.table?.phase !== 'running' || run.wish !== null) return false
-    return this.#parts.book.page(runId)?.suite.thresholds.some(({ abortOnFail }) => abortOnFail) === true
+    const page = this.#parts.book.page(runId)
+    return page !== undefined && needsWatch(page.suite)
   }
 
   #look(runId: RunId): void {
@@ -88,10 +90,17 @@ export class AbortWatch {
     if (run?.table == null || page === undefined || !isCoordinator(state()) || !this.#isWatched(runId, run)) return
     // A part of the windows could cross what all of them do not.
     if (!page.isWatched && !this.#isWhole(runId, run, gathering)) return
-    const crossing = page.watch(() => stored(runId), run.table)?.crossing ?? null
-    if (crossing === null) return
-    const { index, observed } = crossing
-    input({ kind: 'stop', runId, stop: 'threshold', reason: reasonOf(crossing), threshold: { index, observed } })
+    const { crossing = null, order = null } = page.watch(() => stored(runId), run.table) ?? {}
+    if (crossing !== null) {
+      const { index, observed } = crossing
+      input({ kind: 'stop', runId, stop: 'threshold', reason: reasonOf(crossing), threshold: { index, observed } })
+    } else if (order?.kind === 'end') {
+      input({ kind: 'stop', runId, stop: 'done', reason: order.reason })
+    } else if (order?.kind === 'change') {
+      // One that a former coordinator has announced has this id too, and is not made twice.
+      const change = { id: `steered-${order.number}`, scenario: order.scenario, value: order.rate }
+      if (!run.changes.some((asked) => asked.change.id === change.id)) input({ kind: 'scale', runId, change })
+    }
   }
 }
 

@@ -1,0 +1,104 @@
+/** What a search has found, in sentences. */
+
+import {
+  type GeneratorSign,
+  KEEPING_UP,
+  type LimitReport,
+  type LimitTrial,
+  SENDING,
+  type SteeringCondition,
+} from '../../../metrics/documents/steering-document.ts'
+import { amountText } from '../../../metrics/thresholds/threshold-words.ts'
+import { formatCount, formatRate } from '../../../suite/notation/format.ts'
+
+export const SIGNS: Readonly<Record<GeneratorSign, readonly [what: string, hint: string]>> = {
+  'event-loop': ['a load thread had no rest', 'add nodes, or --workers where there are CPUs to spare'],
+  cpu: ['a node had too little CPU', 'move the target or whatever else runs there, or add nodes'],
+  lateness: ['requests left late', 'add nodes, or look for what keeps their machines from running on time'],
+  dropped: ['arrivals were dropped', 'raise maxInFlight, or add nodes'],
+  exhausted: ['a node ran out of files or ports', 'raise its limits, or add nodes'],
+}
+
+/** `p(95)` of `p(95)<200ms`. */
+export function figureName({ text }: SteeringCondition): string {
+  return text.replace(/ *[<>=]+[^<>=]*$| at [^ ]+( ?%)?$/, '')
+}
+
+/** The answer: `holds 1,430/s (1,400 … 1,460); at 1,500/s p(95) went from 80ms to 420ms; nodes had room`. */
+export function limitSentence(limit: LimitReport, final = true): string {
+  const { holds, broke, outcome, by } = limit
+  const after = broke === null ? [] : [brokeWords(limit), nodesWords(limit)]
+  if (holds === null) {
+    if (broke === null) return final ? 'the run ended before any rate was judged' : 'the first rate is being tried'
+    return [outcome === 'nothing' ? 'no rate holds' : 'no rate has held yet', ...after].join('; ')
+  }
+  const rate = formatRate(holds.rate)
+  if (outcome === 'most') return `holds ${rate}, the most that it may try: the limit is higher`
+  if (outcome === 'unrecovered') return [`held ${rate}, and did not recover from more`, ...after].join('; ')
+  if (outcome === 'unfinished') {
+    return [
+      `${final ? 'the search has not come to an end: ' : ''}${rate} has held for ${holds.seconds} s`,
+      ...after,
+    ].join('; ')
+  }
+  const bare = (value: number) => formatRate(value).slice(0, -2)
+  const range =
+    by === 'generator' ? 'at least' : `(${bare(holds.low)} … ${holds.high === null ? '?' : bare(holds.high)})`
+  return [`holds ${rate} ${range}`, ...after].join('; ')
+}
+
+function brokeWords({ broke, conditions }: LimitReport): string {
+  const { rate, threshold, observed, before } = broke!
+  const at = `at ${formatRate(rate)}`
+  const condition = conditions.find(({ text }) => text === threshold)
+  if (condition === undefined) return `${at} ${brokenWords(threshold)}`
+  const course = before === null ? 'was' : `went from ${amountText(condition, before)} to`
+  return `${at} ${figureName(condition)} ${course} ${amountText(condition, observed!)}`
+}
+
+export function brokenWords(threshold: string): string {
+  if (threshold === KEEPING_UP) return 'answers fell behind'
+  return threshold === SENDING ? 'the rate was not sent' : `${threshold} broke`
+}
+
+function brokenTrial({ trials, broke }: LimitReport): LimitTrial | undefined {
+  return trials.findLast((trial) => trial.rate === broke?.rate && trial.broke === broke.threshold)
+}
+
+function nodesWords(limit: LimitReport): string {
+  const { generator, room } = brokenTrial(limit)!
+  if (generator !== undefined) return `the nodes were the limit, not the target: ${SIGNS[generator][0]}`
+  return room ? 'nodes had room' : 'nodes kept up, with little room'
+}
+
+/** Conditions of which nothing was ever measured: no rate was held against them. */
+export function unjudged({ conditions, trials }: LimitReport): string[] {
+  const never = conditions.filter((_, at) => trials.length > 0 && trials.every(({ observed }) => observed[at] === null))
+  return never.map(({ text }) => `there was no data for ${text}`)
+}
+
+/** Why a search that is over has no limit to tell; null where it has. */
+export function limitTrouble(limit: LimitReport): string | null {
+  const isFound = limit.outcome === 'found' || limit.outcome === 'most'
+  return isFound ? (unjudged(limit)[0] ?? null) : limitSentence(limit)
+}
+
+/** How it was found, how sure that is, and what to do. */
+export function limitNotes(limit: LimitReport, final = true): string[] {
+  const { holds, outcome, trials, by } = limit
+  const sign = brokenTrial(limit)?.generator
+  const method = `doubling, then bisection: ${formatCount(trials.length)} ${trials.length === 1 ? 'trial' : 'trials'}`
+  const isFound = holds !== null && (outcome === 'found' || outcome === 'most')
+  return [
+    ...(isFound ? [`${method}; ${formatRate(holds.rate)} held for ${holds.seconds} s`, sureWords(holds, by)] : []),
+    ...(sign === undefined ? [] : [`to find the target's limit, ${SIGNS[sign][1]}`]),
+    ...(final && outcome === 'unfinished' ? ['a search needs a longer duration, or a wider precision'] : []),
+    ...(final ? unjudged(limit) : []),
+  ]
+}
+
+function sureWords({ low, high }: NonNullable<LimitReport['holds']>, by: LimitReport['by']): string {
+  const kept = low === 0 ? 'no rate had requests enough to be sure of' : `${formatRate(low)} holds`
+  const broken = high === null || by !== 'target' ? '' : `, and ${formatRate(high)} does not`
+  return `beyond the noise of their seconds (95 %): ${kept}${broken}`
+}
