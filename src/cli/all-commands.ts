@@ -5,6 +5,7 @@ import type { Command, Commands } from './commands/command.ts'
 export const COMMANDS: Commands = new Map<string, () => Promise<Command>>([
   ['run', async () => (await import('./commands/run.ts')).run],
   ['quick', async () => (await import('./commands/quick.ts')).quick],
+  ['limit', async () => (await import('./commands/limit.ts')).limit],
   ['node', async () => (await import('./commands/node.ts')).node],
   ['submit', async () => (await import('./commands/submit.ts')).submit],
   ['status', async () => (await import('./commands/status.ts')).status],

@@ -195,9 +195,28 @@ export const FLAGS = Object.freeze({
     readThreshold,
   ),
 
-  // For `scale` and `try`.
+  // For `limit`.
+  until: listFlag(
+    {
+      describe: 'what a rate must keep: p(95)<200ms, failed<1%, "duration{step:pay}: p(99)<1s"',
+      placeholder: 'CONDITION',
+      separator: /\n|,(?![^{]*\})/,
+      shownDefault: "the suite's thresholds",
+    },
+    asText,
+  ),
+  most: textFlag({ describe: 'never fire more than this', placeholder: 'RATE' }),
+  for: textFlag({
+    describe: 'for how long the rate that is found must hold',
+    placeholder: 'DURATION',
+    shownDefault: '20s',
+  }),
+  precision: textFlag({ describe: 'how near to close in', placeholder: 'PERCENT', shownDefault: '2.5%' }),
+  within: textFlag({ describe: 'how long the search may take', placeholder: 'DURATION', shownDefault: '10m' }),
+
+  // For `scale`, `try` and `limit`.
   scenario: textFlag({
-    describe: 'the scenario to change, or to try',
+    describe: 'the scenario to change, to try, or to find the limit of',
     placeholder: 'NAME',
     shownDefault: 'the only one; of try: all',
   }),

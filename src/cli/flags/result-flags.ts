@@ -49,7 +49,7 @@ export const RESULT_FLAGS = {
   // For `runs` and `report`, which read them each in its own way.
   from: textFlag({
     describe:
-      'of report: from this time of the run, as 20s; of runs: only those submitted since a date, a time as 2026-01-31T08:00:00Z, or 7d ago; of collect: kafka=ADDRESS; of import: the format, where it is not recognised',
+      'of limit: the first rate; of report: from this time of the run, as 20s; of runs: only those submitted since a date, a time as 2026-01-31T08:00:00Z, or 7d ago; of collect: kafka=ADDRESS; of import: the format, where it is not recognised',
     placeholder: 'FROM',
   }),
   to: textFlag({

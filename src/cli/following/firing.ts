@@ -4,6 +4,7 @@ import type { RunFact, SuiteSource } from '../../api/ports/node-port.ts'
 import { EXIT, VajraError } from '../../base/errors.ts'
 import type { RunId } from '../../base/ids.ts'
 import type { Log } from '../../base/log.ts'
+import type { Report } from '../../metrics/documents/report-document.ts'
 import { readTags } from '../../metrics/history/run-tags.ts'
 import { nodeOptions } from '../../node/options.ts'
 import { printable } from '../../outputs/terminal/style.ts'
@@ -27,7 +28,10 @@ import type { RunSource } from './run-source.ts'
 /** Flags of every command that sees a run to its end. */
 export const ENDING_FLAGS = ['json', 'out', 'summary-export', 'quiet', 'no-thresholds'] as const
 
-export type EndingSettings = Settings<(typeof ENDING_FLAGS)[number]>
+export type EndingSettings = Settings<(typeof ENDING_FLAGS)[number]> & {
+  /** What a command prints in place of the report. */
+  readonly print?: (report: Report) => void
+}
 
 /** Flags of commands that fire in this process. */
 export const LOCAL_FLAGS = [
@@ -42,7 +46,7 @@ export const LOCAL_FLAGS = [
   'log-level',
 ] as const
 
-export type LocalSettings = Settings<(typeof LOCAL_FLAGS)[number]>
+export type LocalSettings = Settings<(typeof LOCAL_FLAGS)[number]> & EndingSettings
 
 /** What flags say of a run beside its suite. @throws VajraError OPTION_INVALID */
 export function runFacts({ tag }: Settings<'tag'>): Pick<SuiteSource, RunFact> {
@@ -69,7 +73,7 @@ export async function seeThrough(options: SeeThroughOptions, context: ProcessCon
     return EXIT.interrupted
   }
   const { report, run } = followed
-  await printReport(report, settings.json, context)
+  await (settings.print ? settings.print(report) : printReport(report, settings.json, context))
   await writeReportFiles(report, options.files, options.source)
   const { interrupted } = interrupts
   const look = async () => (await options.source.run(runId)).outputs ?? []

@@ -4,3 +4,18 @@ import type { Settings } from '../../flags/flag-table.ts'
 export const OVERRIDE_FLAGS = ['env', 'target', 'rate', 'users', 'duration', 'trace'] as const
 
 export type OverrideSettings = Settings<(typeof OVERRIDE_FLAGS)[number]>
+
+/** Flags of `vajra limit` that say how to search. */
+export const SEARCH_FLAGS = [
+  'until',
+  'from',
+  'most',
+  'for',
+  'precision',
+  'within',
+  'warmup',
+  'arrivals',
+  'scenario',
+] as const
+
+export type SearchSettings = Settings<(typeof SEARCH_FLAGS)[number]>
