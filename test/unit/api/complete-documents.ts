@@ -165,6 +165,8 @@ const TRACED = {
   sampled: true,
 } as const
 
+const CONDITION = { text: 'p(95)<200ms', metric: 'duration', expression: 'p(95)<200ms', unit: 'ms' } as const
+
 const REPORT: Complete<Report> = {
   tags: { version: '1.4.2' },
   span: { from: 0, to: 1000 },
@@ -246,6 +248,32 @@ const REPORT: Complete<Report> = {
       message: 'it could not be judged',
     },
   ],
+  limit: {
+    holds: { rate: 100, low: 98, high: 102, seconds: 20 },
+    broke: { rate: 102, threshold: CONDITION.text, observed: 420, before: 80 },
+    ...({ by: 'generator', outcome: 'found', scenario: 'browse', conditions: [CONDITION] } as const),
+    trials: [
+      {
+        at: 0,
+        seconds: 3,
+        rate: 102,
+        broke: CONDITION.text,
+        sure: true,
+        observed: [420],
+        generator: 'cpu',
+        room: false,
+      },
+    ],
+  },
+  hold: {
+    scenario: 'browse',
+    conditions: [{ ...CONDITION, observed: 199 }],
+    reachedAt: 1000,
+    rate: { mean: 100, min: 90, max: 110, last: 101 },
+    seconds: { below: 1, at: 2, above: 3 },
+    bounded: { most: 1, least: 2, generator: 3 },
+    course: [{ at: 0, rate: 10 }],
+  },
   traces: { sampled: 2, leftOut: 1, slowest: [TRACED], slowestSampled: [TRACED], failed: [TRACED] },
   events: [EVENT],
   timeline: [
@@ -337,6 +365,7 @@ const VALIDATION: Complete<ValidationDocument & DraftFacts> = {
         planned: 100,
         users: 10,
         peakRate: 50,
+        steered: 'find',
         steps: 3,
       },
     ],

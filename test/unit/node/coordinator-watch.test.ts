@@ -6,8 +6,8 @@ import type { Input } from '../../../src/coordination/state/io.ts'
 import type { RunState } from '../../../src/coordination/state/run-state.ts'
 import { type CoreState, initialState } from '../../../src/coordination/state/state.ts'
 import type { WindowBatch } from '../../../src/metrics/windows/window.ts'
-import { AbortWatch } from '../../../src/node/runs/abort-watch.ts'
 import { RunBook } from '../../../src/node/runs/book/run-book.ts'
+import { CoordinatorWatch } from '../../../src/node/runs/coordinator-watch.ts'
 import { Gathering } from '../../../src/node/runs/gathering.ts'
 import { member, nodeInfo } from '../coordination/fixtures.ts'
 import { batch, counts, encoded, openLoad, RUN_ID, scenario, suite, threshold, window } from '../metrics/fixtures.ts'
@@ -19,7 +19,7 @@ const failing = (bootId: string, sequence: number): WindowBatch =>
 class Node {
   readonly stops: Input[] = []
   readonly stored: WindowBatch[] = []
-  readonly watch: AbortWatch
+  readonly watch: CoordinatorWatch
   readonly #book = new RunBook()
   #held = new Map<string, Ranges>()
   #wish: RunState['wish'] = null
@@ -28,7 +28,7 @@ class Node {
   constructor(abortOnFail = true) {
     const declared = threshold('failed', 'rate<50%', { abortOnFail })
     this.#book.open(RUN_ID, suite([scenario('browse', openLoad(4, 60))], { thresholds: [declared] }))
-    this.watch = new AbortWatch({
+    this.watch = new CoordinatorWatch({
       state: () => this.#state,
       book: this.#book,
       gathering: new Gathering({
@@ -78,7 +78,7 @@ class Node {
   }
 }
 
-describe('AbortWatch', () => {
+describe('CoordinatorWatch', () => {
   it('stops a run as soon as a second is complete, once, and says why', async () => {
     const node = new Node()
     await node.takes(failing('a', 0))
