@@ -102,12 +102,10 @@ describe('vajra mcp', function () {
     const namesOf = (reads: boolean) =>
       tools.filter((one) => one.annotations?.readOnlyHint === reads).map((one) => one.name)
     assert.deepEqual(namesOf(false), ['try', 'run'])
-    assert.deepEqual(namesOf(true), ['validate', 'plan', 'runs', 'report', 'compare'])
+    assert.deepEqual(namesOf(true), ['language', 'validate', 'plan', 'runs', 'report', 'compare'])
     const { contents } = await here.client.readResource({ uri: 'vajra://llms.txt' })
-    assert.equal(
-      (contents[0] as { text: string }).text,
-      readFileSync(join(import.meta.dirname, '../../llms.txt'), 'utf8'),
-    )
+    const page = readFileSync(join(import.meta.dirname, '../../llms.txt'), 'utf8')
+    assert.deepEqual([(contents[0] as { text: string }).text, await here.call('language', {})], [page, page])
   })
 
   it('checks and plans without sending, and without the flag fires at nothing', async () => {

@@ -39,7 +39,7 @@ function valid(parsed: ParsedSuite): Extract<ParsedSuite, { ok: true }> {
   if (parsed.ok) return parsed
   throw new VajraError('SUITE_INVALID', 'the suite is not valid', {
     problems: parsed.problems,
-    hint: 'the resource vajra://llms.txt has the suite language',
+    hint: 'the tool language tells how a suite is written',
   })
 }
 

@@ -16,6 +16,7 @@ import { runProblems, trialProblems } from './ceiling.ts'
 import { runGiven, type Turns, tryGiven } from './firing.ts'
 import { admit, readGiven } from './given-suite.ts'
 import type { Grounds } from './grounds.ts'
+import { languagePage } from './language.ts'
 import { clipped, PAGE, planText, REPORT_PARTS, reportText, validText } from './texts.ts'
 
 export interface Workplace {
@@ -30,9 +31,7 @@ const READS = { readOnlyHint: true, destructiveHint: false, idempotentHint: true
 /** A suite may have any method: what it does to its target nobody here can know. */
 const FIRES = { readOnlyHint: false, destructiveHint: true, idempotentHint: false, openWorldHint: true }
 
-const suite = z
-  .string()
-  .describe('The text of the suite, YAML or JSON. The resource vajra://llms.txt has its language.')
+const suite = z.string().describe('The text of the suite, YAML or JSON. The tool language tells how it is written.')
 const run = z.string().describe('The id of a run, or "last" for the newest.')
 const offset = z.int().min(0).optional().describe('Where to go on in an answer that was cut, as its end says.')
 
@@ -45,6 +44,17 @@ export function addTools(server: McpServer, workplace: Workplace): void {
 }
 
 function addCheckingTools(server: McpServer, { allowance }: Workplace): void {
+  // A resource too. But the protocol leaves resources to the application, and many give a model no way to ask for one.
+  server.registerTool(
+    'language',
+    {
+      title: 'Read how a suite is written',
+      description: 'The language of load test suites in one page, with examples. Read it before writing a suite.',
+      inputSchema: z.strictObject({}),
+      annotations: READS,
+    },
+    () => answer(languagePage),
+  )
   server.registerTool(
     'validate',
     {
@@ -97,7 +107,7 @@ function addFiringTools(server: McpServer, { allowance, turns, grounds, context 
     'run',
     {
       title: 'Run a load test',
-      description: `Sends real load, tells its progress, and answers with the summary once it is over. Cancelling the call stops the run. ${allowanceText(allowance)}`,
+      description: `Sends real load, tells its progress, and answers with the summary once it is over. Cancelling the call stops the run, and many clients cancel after 60 s: keep setup, load, gracefulStop (30s unless given) and teardown below that. Of a cancelled run, report with run "last" has the figures. ${allowanceText(allowance)}`,
       inputSchema: z.strictObject({ suite }),
       annotations: FIRES,
     },
