@@ -120,6 +120,10 @@ describe('vajra mcp', function () {
     assert.deepEqual(target.seen, [])
   })
 
+  it('answers with whole characters only', async () => {
+    assert.match(await here.call('plan', suiteOf({}, { name: 'half \ud83d' })), /half \ufffd/)
+  })
+
   it('refuses what is above the ceiling, here and before a mesh hears of it', async () => {
     const users = (load: object) => ({ load: { users: 2, duration: '1s', ...load } })
     const cases: readonly (readonly [object, RegExp])[] = [

@@ -130,6 +130,10 @@ describe('a long answer to an assistant', () => {
     assert.equal(clipped(text, String), `${'a'.repeat(12_000)}\n[2 more characters; 12000]`)
     assert.equal(clipped(text, String, 12_000), 'bc')
   })
+
+  it('is not cut within a character', () => {
+    assert.equal(clipped(`${'a'.repeat(11_999)}😀`, String), `${'a'.repeat(11_999)}\n[2 more characters; 11999]`)
+  })
 })
 
 describe('llms.txt', () => {

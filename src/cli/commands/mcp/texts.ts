@@ -23,7 +23,9 @@ const MOST_CHARACTERS = 12_000
 
 /** As much of a text as one answer has. @param more how to get at what is left out, from the offset of that */
 export function clipped(text: string, more: (next: number) => string, offset = 0): string {
-  const next = offset + MOST_CHARACTERS
+  const end = offset + MOST_CHARACTERS
+  // Not between the halves of a character.
+  const next = (text.codePointAt(end - 1) ?? 0) > 0xffff ? end - 1 : end
   const part = text.slice(offset, next)
   return next >= text.length ? part : `${part}\n[${text.length - next} more characters; ${more(next)}]`
 }

@@ -179,12 +179,13 @@ function addReadingTools(server: McpServer, { grounds }: Workplace): void {
 
 /** What goes wrong is an answer too, so that the model reads it. */
 async function answer(work: () => Promise<string>): Promise<CallToolResult> {
+  // Clients in Python and Rust drop a whole message that has half a character, as a target's JSON or a cut may leave.
+  const contentOf = (text: string) => [{ type: 'text' as const, text: text.toWellFormed() }]
   try {
-    return { content: [{ type: 'text', text: await work() }] }
+    return { content: contentOf(await work()) }
   } catch (thrown) {
     const error = thrown instanceof VajraError ? thrown : new VajraError('INTERNAL', messageOf(thrown))
-    const text = clipped(errorText(error).replace(/^vajra/, error.code), mendFirst)
-    return { content: [{ type: 'text', text }], isError: true }
+    return { content: contentOf(clipped(errorText(error).replace(/^vajra/, error.code), mendFirst)), isError: true }
   }
 }
 
