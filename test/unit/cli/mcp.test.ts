@@ -119,6 +119,20 @@ describe('what a suite of an assistant reaches for', () => {
     })
   }
 
+  it('has no more tokens than the ceiling bears', async () => {
+    const client = { tokenUrl: 'http://127.0.0.1:8080/token', clientId: 'a', clientSecret: 'env:KEY' }
+    const refused = async (scopes: string) => {
+      const mix = [...scopes].map((scope, at) => ({
+        name: `m${at}`,
+        weight: 1,
+        http: '/',
+        auth: { oauth2: { ...client, scope } },
+      }))
+      return (await given({ http: undefined, mix })).refusals.some(({ message }) => /^6 tokens/.test(message))
+    }
+    assert.deepEqual([await refused('abcdef'), await refused('abcdee')], [true, false])
+  })
+
   it('has no address filled in from the environment', async () => {
     await assert.rejects(given({}, { env: ['PATH'], target: '{{env.PATH}}' }), { code: 'SUITE_INVALID' })
   })

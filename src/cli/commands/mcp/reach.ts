@@ -13,6 +13,9 @@ import { type Allowance, byFlag } from './allowance.ts'
 
 const BY_HAND = 'the user can run such a suite with vajra run'
 
+/** Requests a second of the ceiling that allow one token of OAuth 2. */
+const RATE_OF_A_TOKEN = 10
+
 /** What keeps the files of a suite from being read, even to check it. Nothing outside the folder is looked at. */
 export function fileProblems({ data = [], attachments = [], scenarios }: Suite, { folder }: Allowance): Problem[] {
   const code = scenarios.map((scenario) => scenario.code)
@@ -50,6 +53,7 @@ export function reachProblems(suite: Suite, document: unknown, allowance: Allowa
   return [
     ...refusedTargets(suite, allowance),
     ...taskProblems(suite),
+    ...tokenProblems(suite, allowance),
     ...(suite.outputs === undefined ? [] : [outputs]),
     ...referenceProblems(suite, document, allowance),
   ]
@@ -78,6 +82,18 @@ function taskProblems({ setup, scenarios, teardown }: Suite): Problem[] {
     })
     return [...new Set(messages)].map((message) => ({ path, message, hint: BY_HAND }))
   })
+}
+
+/** Tokens are asked for all at once before the start, and again whenever they expire: beside the load that is reckoned. */
+function tokenProblems({ setup, scenarios, teardown }: Suite, { rate }: Allowance): Problem[] {
+  const steps = [setup, ...scenarios, teardown].flatMap((part) => part?.steps ?? [])
+  const sent = steps.map(({ task }) => (task.parameters.auth as Auth | undefined)?.sent)
+  const tokens = new Set(sent.filter((one) => one?.scheme === 'oauth2').map((one) => JSON.stringify(one))).size
+  const most = Math.ceil(rate / RATE_OF_A_TOKEN)
+  if (tokens <= most) return []
+  const message = `${tokens} tokens of oauth2 are above the ceiling of ${most}`
+  const hint = `let steps share one \`auth\`; or ${byFlag(`--max-rate ${tokens * RATE_OF_A_TOKEN}/s`)}`
+  return [{ path: 'scenarios', message, hint }]
 }
 
 type Found = readonly [reference: string, path: readonly PropertyKey[]]
