@@ -1,4 +1,5 @@
 # docs/ci.md tells how to use it. Inputs reach the scripts as variables of the environment, and never a shell as text.
+# Other actions are named by their commits: a policy that asks for that holds within this one too.
 name: Vajra Mesh
 description: Runs a load test, uploads its report, and comments the comparison with the baseline on the pull request.
 branding: { icon: activity, color: orange }
@@ -60,7 +61,7 @@ runs:
 
     - id: setup
       if: steps.runtime.outputs.missing == 'true'
-      uses: actions/setup-node@v6
+      uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
       with:
         node-version: "24"
         package-manager-cache: "false"
@@ -83,7 +84,7 @@ runs:
 
     - id: restore
       if: steps.prepare.outputs.restore-key != ''
-      uses: actions/cache/restore@v5
+      uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
         path: ${{ steps.prepare.outputs.kept }}
         key: ${{ steps.prepare.outputs.save-key }}
@@ -107,14 +108,14 @@ runs:
 
     - id: save
       if: steps.run.outputs.keep == 'true'
-      uses: actions/cache/save@v5
+      uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
         path: ${{ steps.prepare.outputs.kept }}
         key: ${{ steps.prepare.outputs.save-key }}
 
     - id: upload
       if: always() && steps.run.outputs.reported == 'true'
-      uses: actions/upload-artifact@v6
+      uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
       with:
         name: ${{ steps.prepare.outputs.artifact }}
         path: |

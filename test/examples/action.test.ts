@@ -72,8 +72,9 @@ describe('in CI', () => {
   })
 
   describe('the GitHub Action', () => {
-    it('puts no expression into a script, and has each input in its manual', () => {
+    it('puts no expression into a script, pins other actions, and has each input in its manual', () => {
       for (const { run } of ACTION.runs.steps) assert.doesNotMatch(run ?? '', /\$\{\{/)
+      for (const { uses } of ACTION.runs.steps) assert.match(uses ?? '', /^$|@[0-9a-f]{40}$/)
       const manual = readFileSync(join(ROOT, 'docs/ci.md'), 'utf8')
       for (const name of Object.keys({ ...ACTION.inputs, ...ACTION.outputs }))
         assert.ok(manual.includes(`\`${name}\``), name)

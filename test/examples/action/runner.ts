@@ -27,10 +27,10 @@ export const ACTION = parse(readFileSync(join(ROOT, 'action.yml'), 'utf8')) as {
 
 /** Inputs of other actions, of those that their own `action.yml` has; with `!` where they must be given. */
 const INPUTS: Readonly<Record<string, readonly string[]>> = {
-  'actions/setup-node@v6': ['node-version', 'package-manager-cache'],
-  'actions/cache/restore@v5': ['path!', 'key!', 'restore-keys'],
-  'actions/cache/save@v5': ['path!', 'key!'],
-  'actions/upload-artifact@v6': ['name', 'path!', 'overwrite'],
+  'actions/setup-node': ['node-version', 'package-manager-cache'],
+  'actions/cache/restore': ['path!', 'key!', 'restore-keys'],
+  'actions/cache/save': ['path!', 'key!'],
+  'actions/upload-artifact': ['name', 'path!', 'overwrite'],
 }
 
 export interface Play {
@@ -123,7 +123,7 @@ export class Runner {
   }
 
   #use(action: string, given: Variables, ref: string, artifacts: Record<string, Variables>): Variables {
-    const known = INPUTS[action] ?? assert.fail(action)
+    const known = INPUTS[/^(.*)@[0-9a-f]{40}$/.exec(action)?.[1] ?? ''] ?? assert.fail(action)
     for (const name of Object.keys(given)) assert.ok(known.includes(name) || known.includes(`${name}!`), name)
     for (const name of known) assert.ok(!name.endsWith('!') || given[name.slice(0, -1)], name)
     const { path = '', key = '', name = '' } = given
