@@ -115,6 +115,8 @@ runs:
 
     - id: upload
       if: always() && steps.run.outputs.reported == 'true'
+      # As where the storage is used up, and on GitHub Enterprise Server: the verdict is that of the run.
+      continue-on-error: true
       uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
       with:
         name: ${{ steps.prepare.outputs.artifact }}

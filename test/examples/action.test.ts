@@ -101,7 +101,7 @@ describe('in CI', () => {
       assert.deepEqual(pids().map(isRunning), [false, false, false])
     })
 
-    it('runs in one process against a file, takes inputs as text, and passes without a comment for a fork', async () => {
+    it('runs in one process against a file, takes inputs as text, and passes without upload or comment', async () => {
       const odd = '$(touch made); `touch made` "\''
       const main = await play({ inputs: { nodes: '0', name: odd, flags: `--tag note=${odd}\n\n--duration '500ms'` } })
       assert.equal(main.code, 0, main.log)
@@ -110,7 +110,12 @@ describe('in CI', () => {
 
       writeSuite('plain.yaml', 'count>0')
       const baseline = cluster.write('main.json', JSON.stringify(reportOf(main)))
-      const pull = await play({ inputs: { suite: 'plain.yaml', baseline }, pull: 3, token: 'of-a-fork' })
+      const pull = await play({
+        inputs: { suite: 'plain.yaml', baseline },
+        pull: 3,
+        token: 'of-a-fork',
+        failing: 'upload',
+      })
       assert.equal(pull.code, 0, pull.log)
       assert.match(pull.summary, SIDE_BY_SIDE)
       assert.match(pull.log, /^::warning::No comment was written: .* 403\. The token needs pull-requests: write/m)

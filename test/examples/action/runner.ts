@@ -12,6 +12,7 @@ export const ROOT = join(import.meta.dirname, '../../..')
 interface Step {
   readonly id: string
   readonly if?: string
+  readonly 'continue-on-error'?: boolean
   readonly run?: string
   readonly shell?: string
   readonly env?: Variables
@@ -39,6 +40,8 @@ export interface Play {
   readonly pull?: number
   readonly token?: string
   readonly variables?: Variables
+  /** The id of a step that fails. */
+  readonly failing?: string
   /** Is given the process of the step `run`; the job counts as cancelled then. */
   readonly cancel?: (child: ChildProcess) => Promise<void>
 }
@@ -54,7 +57,7 @@ export class Runner {
     this.#api = api
   }
 
-  async play({ inputs, pull, token = 'of-the-job', variables, cancel }: Play) {
+  async play({ inputs, pull, token = 'of-the-job', variables, failing, cancel }: Play) {
     for (const name of Object.keys(inputs)) assert.ok(name in ACTION.inputs, `input ${name}`)
     const files = mkdtempSync(join(this.#folder, 'job-'))
     const ref = pull ? `${pull}/merge` : 'main'
@@ -82,6 +85,10 @@ export class Runner {
       const terms = step.if?.replace(/^\$\{\{ | \}\}$/g, '').split(' && ') ?? []
       if (![...terms, ...(step.if?.includes('()') ? [] : ['success()'])].every(holds)) continue
       ran.push(step.id)
+      if (step.id === failing) {
+        if (!step['continue-on-error']) state.code ||= 1
+        continue
+      }
       if (step.run === undefined) {
         outputs[step.id] = this.#use(step.uses ?? '', filled(step.with), ref, artifacts)
         continue
