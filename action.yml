@@ -88,7 +88,9 @@ runs:
       with:
         path: ${{ steps.prepare.outputs.kept }}
         key: ${{ steps.prepare.outputs.save-key }}
-        restore-keys: ${{ steps.prepare.outputs.restore-key }}
+        restore-keys: |
+          ${{ steps.prepare.outputs.restore-key }}
+          ${{ steps.prepare.outputs.fallback-key }}
 
     - id: run
       name: Run the suite
@@ -98,20 +100,20 @@ runs:
         LOAD_JOB: ${{ steps.prepare.outputs.job }}
         LOAD_TOKEN: ${{ inputs.token }}
 
-    - id: stop
-      name: Stop nodes that are left
-      if: always() && steps.prepare.outputs.job != ''
-      shell: bash
-      run: exec node "$GITHUB_ACTION_PATH/deploy/ci/github.ts" stop
-      env:
-        LOAD_JOB: ${{ steps.prepare.outputs.job }}
-
     - id: save
       if: steps.run.outputs.keep == 'true'
       uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
         path: ${{ steps.prepare.outputs.kept }}
         key: ${{ steps.prepare.outputs.save-key }}
+
+    - id: stop
+      name: Stop nodes that are left, and clear away
+      if: always() && steps.prepare.outputs.job != ''
+      shell: bash
+      run: exec node "$GITHUB_ACTION_PATH/deploy/ci/github.ts" stop
+      env:
+        LOAD_JOB: ${{ steps.prepare.outputs.job }}
 
     - id: upload
       if: always() && steps.run.outputs.reported == 'true'

@@ -2,7 +2,7 @@
 
 import { randomUUID } from 'node:crypto'
 import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { join, resolve } from 'node:path'
 import { asking, footer, putComment, Refused } from './comments.ts'
 import { digest, type Job, messageOf, type Occasion, Refusal, readInputs, variable } from './job.ts'
 import { clearAway } from './mesh.ts'
@@ -11,6 +11,7 @@ import { COMMENT, runSuite } from './run-suite.ts'
 
 interface Event {
   readonly pull_request?: { readonly number: number; readonly head: { readonly sha: string } }
+  readonly merge_group?: { readonly base_ref: string }
   readonly repository?: { readonly default_branch?: string }
 }
 
@@ -39,21 +40,36 @@ function occasion(): Occasion {
   return isDefault ? 'default-branch' : 'branch'
 }
 
+/** A merge queue runs on a branch of its own, and has no `GITHUB_BASE_REF`. */
+function baseBranch(): string {
+  const queued = event.merge_group?.base_ref.replace(/^refs\/heads\//, '')
+  return queued ?? (variable('GITHUB_BASE_REF') || variable('GITHUB_REF_NAME'))
+}
+
 function prepare(): void {
   const inputs = readInputs(occasion(), (input) => `input ${input}`)
   const home = join(variable('RUNNER_TEMP'), 'vajra', inputs.id)
-  // The cache finds only what was saved from the same path.
-  const kept = join(home, 'baseline')
+  // The cache finds only what was saved under the same path, and only one in the workspace is the same on all runners.
+  const kept = `.vajra-${inputs.id}`
   rmSync(kept, { recursive: true, force: true })
   mkdirSync(home, { recursive: true })
   const folder = mkdtempSync(join(home, 'run-'))
-  const job: Job = { ...inputs, program: install(inputs.vajra), folder, kept, scratch: join(folder, 'nodes') }
+  const job: Job = {
+    ...inputs,
+    program: install(inputs.vajra),
+    folder,
+    kept: resolve(kept),
+    scratch: join(folder, 'nodes'),
+  }
   writeFileSync(join(folder, 'job.json'), JSON.stringify(job))
   // What is in the cache never changes: each run has a key of its own, and the newest that begins alike is restored.
-  const prefix = `vajra-${job.id}-${digest(variable('GITHUB_BASE_REF') || variable('GITHUB_REF_NAME'))}-`
+  const prefixOf = (branch: string) => `vajra-${job.id}-${digest(branch)}-`
+  const prefix = prefixOf(baseBranch())
+  const usual = event.repository?.default_branch
   setOutputs({
     ...{ job: join(folder, 'job.json'), folder, kept, artifact: `vajra-${job.id}` },
     'restore-key': job.baseline || job.node ? '' : prefix,
+    'fallback-key': job.setsBaseline || usual === undefined ? '' : prefixOf(usual),
     'save-key': `${prefix}${randomUUID()}`,
   })
 }
@@ -111,7 +127,13 @@ async function comment(issues: string, number: number, test: string, text: strin
   )
 }
 
-const STEPS: Readonly<Record<string, () => unknown>> = { prepare, run, tell, stop: () => clearAway(prepared()) }
+function stop(): void {
+  const job = prepared()
+  clearAway(job)
+  rmSync(job.kept, { recursive: true, force: true })
+}
+
+const STEPS: Readonly<Record<string, () => unknown>> = { prepare, run, tell, stop }
 
 try {
   await STEPS[process.argv[2] ?? '']!()

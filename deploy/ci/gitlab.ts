@@ -1,6 +1,6 @@
 /** The job of `gitlab.yml`: `node gitlab.ts run|stop`. */
 
-import { mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
 import { DATABASE, REPORT } from './baseline.ts'
@@ -32,10 +32,16 @@ function occasion(): Occasion {
   return branch === variable('CI_DEFAULT_BRANCH') ? 'default-branch' : 'branch'
 }
 
-/** From the artifacts of this job in the last pipeline that succeeded on the base branch. Caches do not leave a protected one. */
-async function fetchBaseline({ kept, nodes }: Job): Promise<void> {
-  const branch =
-    variable('CI_MERGE_REQUEST_TARGET_BRANCH_NAME') || variable('CI_COMMIT_BRANCH') || variable('CI_DEFAULT_BRANCH')
+/** That of the base branch; without one, for a run that will not be the first, that of the default branch. */
+async function fetchBaseline(job: Job): Promise<void> {
+  const usual = variable('CI_DEFAULT_BRANCH')
+  const base = variable('CI_MERGE_REQUEST_TARGET_BRANCH_NAME') || variable('CI_COMMIT_BRANCH') || usual
+  await fetchOf(base, job)
+  if (base !== usual && !job.setsBaseline && !existsSync(join(job.kept, REPORT))) await fetchOf(usual, job)
+}
+
+/** From the artifacts of this job in the last pipeline that succeeded on a branch. Caches do not leave a protected one. */
+async function fetchOf(branch: string, { kept, nodes }: Job): Promise<void> {
   const artifacts = `${api}${project}/jobs/artifacts/${encodeURIComponent(branch)}/raw/${KEPT}`
   const headers = token ? { 'private-token': token } : { 'job-token': variable('CI_JOB_TOKEN') }
   const signal = AbortSignal.timeout(DOWNLOAD_MS)
@@ -60,10 +66,12 @@ async function comment({ id, folder }: Job, isReported: boolean): Promise<void> 
   const path = `${project}/merge_requests/${request}/notes`
   const log = variable('CI_JOB_URL')
   const links = { 'the whole report': isReported ? `${log}/artifacts/file/${FOLDER}/report.html` : '', log }
+  // With merged results, the commit of the job is one that nobody has made.
+  const commit = variable('CI_MERGE_REQUEST_SOURCE_BRANCH_SHA') || variable('CI_COMMIT_SHA')
   await putComment<{ readonly author: { readonly id: number } }>(
     { ask, path, change: (note) => ['PUT', `${path}/${note}`], isOwn: ({ author }) => author.id === user.id },
     id,
-    readFileSync(join(folder, COMMENT), 'utf8') + footer(variable('CI_COMMIT_SHA'), links),
+    readFileSync(join(folder, COMMENT), 'utf8') + footer(commit, links),
   )
 }
 

@@ -89,7 +89,9 @@ describe('in CI', () => {
       assert.equal(forge.fired.length, 10)
       assert.deepEqual(forge.comments, [])
 
-      const pull = await play({ inputs: { vajra, flags: '--rate 5/s' }, pull: 3 })
+      // Into a branch that has no baseline of its own.
+      const variables = { GITHUB_BASE_REF: 'next' }
+      const pull = await play({ inputs: { vajra, flags: '--rate 5/s' }, pull: 3, variables })
       assert.deepEqual([pull.code, pull.outputs['exit-code']], [99, '99'], pull.log)
       assert.deepEqual(pull.ran, ['runtime', 'prepare', 'restore', 'run', 'stop', 'upload', 'tell', 'verdict'])
       assert.equal(reportOf(pull).thresholds[0].baseline.runId, reportOf(main).runId)
@@ -99,6 +101,7 @@ describe('in CI', () => {
       assert.ok(body.endsWith(pull.summary))
       assert.ok(body.includes(`Commit feedc0de · [the whole report](${pull.outputs['report-url']})`))
       assert.deepEqual(pids().map(isRunning), [false, false, false])
+      assert.deepEqual(globSync(at('.vajra*')), [])
     })
 
     it('runs in one process against a file, takes inputs as text, and passes without upload or comment', async () => {
@@ -154,6 +157,14 @@ describe('in CI', () => {
 
       await play({ inputs: { ...ending(1), 'github-token': 'of-ada' }, pull: 3 })
       assert.deepEqual([forge.by('ada', 3).length, own.body.includes('exit code 107')], [1, true])
+    })
+
+    it('looks for the baseline of the branch that a merge queue leads to', async () => {
+      const keyOf = async (rest: Omit<Play, 'inputs'>) =>
+        (await play({ inputs: {}, failing: 'run', ...rest })).steps.prepare?.['restore-key'] ?? assert.fail('no key')
+      const variables = { GITHUB_EVENT_NAME: 'merge_group', GITHUB_REF_NAME: 'gh-readonly-queue/main/pr-3' }
+      const event = { merge_group: { base_ref: 'refs/heads/main' } }
+      assert.equal(await keyOf({ variables, event }), await keyOf({}))
     })
 
     it('stops its nodes when the step is killed', async () => {
@@ -229,9 +240,15 @@ describe('in CI', () => {
       assert.match(readFileSync(join(first.artifacts, linked), 'utf8'), /^<!doctype html>/i)
 
       for (let count = 0; count < 110; count++) forge.add(4, 'grace', own.body)
-      const second = await job({ ...request, LOAD_NODES: '0' })
+      const second = await job({
+        ...request,
+        LOAD_NODES: '0',
+        CI_MERGE_REQUEST_TARGET_BRANCH_NAME: 'next/2',
+        CI_MERGE_REQUEST_SOURCE_BRANCH_SHA: 'feedc0de'.repeat(5),
+      })
       assert.equal(second.code, 99, second.log)
       assert.match(own.body, SIDE_BY_SIDE)
+      assert.match(own.body, /Commit feedc0de/)
       assert.equal(forge.comments.length, 111)
     })
 

@@ -74,10 +74,10 @@ export class Forge {
     const token = String(headers['private-token'] ?? headers.authorization?.replace(/^Bearer /, ''))
     const author = AUTHORS[token]
     const route = `${request.method} ${url.pathname}`
-    const [, file] = /^GET \/api\/v4\/projects\/9\/jobs\/artifacts\/main\/raw\/(.+)$/.exec(route) ?? []
+    const [, branch, file] = /^GET \/api\/v4\/projects\/9\/jobs\/artifacts\/([^/]+)\/raw\/(.+)$/.exec(route) ?? []
     if (file !== undefined && (author || headers['job-token'] === 'of-the-job')) {
       assert.equal(url.searchParams.get('job'), 'load test')
-      const isThere = this.artifacts && existsSync(join(this.artifacts, file))
+      const isThere = branch === 'main' && this.artifacts && existsSync(join(this.artifacts, file))
       return isThere ? [302, {}, { location: `/storage/${file}` }] : [404, { message: '404 Not found' }]
     }
     if (author === undefined) return [401, { message: 'Bad credentials' }]

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import type { ChildProcess } from 'node:child_process'
 import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { basename, isAbsolute, join } from 'node:path'
 import { parse } from 'yaml'
 import { shell, type Variables } from './shell.ts'
 
@@ -38,6 +38,8 @@ export interface Play {
   readonly inputs: Variables
   /** A push to `main` where there is none. */
   readonly pull?: number
+  /** More of the event. */
+  readonly event?: object
   readonly token?: string
   readonly variables?: Variables
   /** The id of a step that fails. */
@@ -57,11 +59,11 @@ export class Runner {
     this.#api = api
   }
 
-  async play({ inputs, pull, token = 'of-the-job', variables, failing, cancel }: Play) {
+  async play({ inputs, pull, event, token = 'of-the-job', variables, failing, cancel }: Play) {
     for (const name of Object.keys(inputs)) assert.ok(name in ACTION.inputs, `input ${name}`)
     const files = mkdtempSync(join(this.#folder, 'job-'))
     const ref = pull ? `${pull}/merge` : 'main'
-    const env = { ...this.#variables(files, ref, pull), ...variables }
+    const env = { ...this.#variables(files, ref, pull, event), ...variables }
     const outputs: Record<string, Variables> = {}
     const artifacts: Record<string, Variables> = {}
     const [ran, state] = [[] as string[], { code: 0, log: '', isCancelled: false }]
@@ -105,12 +107,15 @@ export class Runner {
     }
     const given = Object.entries(ACTION.outputs).map(([name, { value }]) => [name, fill(value)] as const)
     const summary = readFileSync(join(files, 'summary'), 'utf8')
-    return { ...state, ran, artifacts, summary, outputs: Object.fromEntries(given) }
+    return { ...state, ran, artifacts, summary, steps: outputs, outputs: Object.fromEntries(given) }
   }
 
-  #variables(files: string, ref: string, pull: number | undefined): Variables {
+  #variables(files: string, ref: string, pull: number | undefined, event?: object): Variables {
     const request = pull && { pull_request: { number: pull, head: { sha: 'feedc0de'.repeat(5) } } }
-    writeFileSync(join(files, 'event'), JSON.stringify({ ...request, repository: { default_branch: 'main' } }))
+    writeFileSync(
+      join(files, 'event'),
+      JSON.stringify({ ...request, ...event, repository: { default_branch: 'main' } }),
+    )
     writeFileSync(join(files, 'summary'), '')
     return {
       GITHUB_ACTION_PATH: ROOT,
@@ -135,15 +140,17 @@ export class Runner {
     for (const name of known) assert.ok(!name.endsWith('!') || given[name.slice(0, -1)], name)
     const { path = '', key = '', name = '' } = given
     if (action.includes('cache')) assert.match(key, /^[^,]{1,512}$/)
+    if (action.includes('cache')) assert.ok(!isAbsolute(path), 'runners with other folders find the cache too')
     if (action.includes('cache/save')) {
       assert.ok(!this.caches.some((cache) => cache.key === key), 'a key is written once')
       const folder = mkdtempSync(join(this.#folder, 'cache-'))
-      cpSync(path, folder, { recursive: true })
+      cpSync(join(this.#folder, path), folder, { recursive: true })
       this.caches.push({ key, path, ref, folder })
     } else if (action.includes('cache/restore')) {
       const seen = this.caches.filter((cache) => cache.path === path && [ref, 'main'].includes(cache.ref))
-      const found = seen.findLast((cache) => cache.key.startsWith(given['restore-keys'] ?? key))
-      if (found) cpSync(found.folder, path, { recursive: true })
+      const prefixes = [key, ...(given['restore-keys']?.split('\n').filter(Boolean) ?? [])]
+      const [found] = prefixes.flatMap((prefix) => seen.findLast((cache) => cache.key.startsWith(prefix)) ?? [])
+      if (found) cpSync(found.folder, join(this.#folder, path), { recursive: true })
     } else if (action.includes('upload')) {
       assert.match(name, /^[^":<>|*?\\/\r\n]+$/)
       const paths = path.trim().split('\n')
