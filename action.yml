@@ -137,6 +137,8 @@ runs:
         LOAD_REPORT_URL: ${{ steps.upload.outputs.artifact-url }}
         LOAD_GITHUB_TOKEN: ${{ inputs.github-token }}
         LOAD_COMMENT_AUTHOR: ${{ inputs.comment-author }}
+        # Else Node.js passes by the proxy of a self-hosted runner.
+        NODE_USE_ENV_PROXY: "1"
 
     - id: verdict
       name: End with the verdict

@@ -1,40 +1,12 @@
 /** One comment for each test on a pull or merge request. GitHub and GitLab differ in addresses and names only. */
 
-const ANSWER_MS = 30_000
+import { type Ask, Refused } from './asking.ts'
+
+/** Of GitHub; GitLab takes more. */
+const MOST_CHARACTERS = 65_536
+const CUT = '\n\n… The rest has no room here.'
 const PER_PAGE = 100
 const MOST_PAGES = 100
-
-export class Refused extends Error {
-  readonly status: number
-
-  constructor(request: string, status: number) {
-    super(`${request} was answered with ${status}`)
-    this.status = status
-  }
-}
-
-export type Ask = (method: string, path: string, body?: unknown) => Promise<Response>
-
-/** @throws Refused, of the function that it gives */
-export function asking(api: string, token: string, headers: Readonly<Record<string, string>> = {}): Ask {
-  return async (method, path, body) => {
-    const response = await fetch(`${api}${path}`, {
-      method,
-      headers: {
-        ...headers,
-        // Unlike other headers, this one does not follow a redirect to another site.
-        authorization: `Bearer ${token}`,
-        'user-agent': 'vajra-mesh',
-        ...(body !== undefined && { 'content-type': 'application/json' }),
-      },
-      ...(body !== undefined && { body: JSON.stringify(body) }),
-      signal: AbortSignal.timeout(ANSWER_MS),
-    })
-    if (response.ok) return response
-    await response.body?.cancel()
-    throw new Refused(`${method} ${path}`, response.status)
-  }
-}
 
 export interface Thread<Comment> {
   readonly ask: Ask
@@ -47,7 +19,7 @@ export interface Thread<Comment> {
 /** Anybody can write the mark, and a token may change the comments of others: so the author counts too. */
 export async function putComment<Comment>(thread: Thread<Comment>, test: string, text: string): Promise<void> {
   const mark = `<!-- vajra-mesh ${test} -->`
-  const body = { body: `${mark}\n\n${text}` }
+  const body = { body: fitted(`${mark}\n\n${text}`) }
   const id = await findOwn(thread, mark)
   if (id !== undefined) {
     try {
@@ -59,6 +31,10 @@ export async function putComment<Comment>(thread: Thread<Comment>, test: string,
     }
   }
   await (await thread.ask('POST', thread.path, body)).arrayBuffer()
+}
+
+function fitted(text: string): string {
+  return text.length <= MOST_CHARACTERS ? text : text.slice(0, MOST_CHARACTERS - CUT.length).toWellFormed() + CUT
 }
 
 async function findOwn<Comment>({ ask, path, isOwn }: Thread<Comment>, mark: string): Promise<number | undefined> {

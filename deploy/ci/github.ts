@@ -3,7 +3,8 @@
 import { randomUUID } from 'node:crypto'
 import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { asking, footer, putComment, Refused } from './comments.ts'
+import { asking, patiently, Refused } from './asking.ts'
+import { footer, putComment } from './comments.ts'
 import { digest, type Job, messageOf, type Occasion, Refusal, readInputs, variable } from './job.ts'
 import { clearAway } from './mesh.ts'
 import { install } from './program.ts'
@@ -94,11 +95,12 @@ async function tell(): Promise<void> {
   const links = { 'the whole report': variable('LOAD_REPORT_URL'), log }
   const text = readFileSync(join(job.folder, COMMENT), 'utf8') + footer(commit, links)
   appendFileSync(variable('GITHUB_STEP_SUMMARY'), text)
-  if (!job.comments || event.pull_request === undefined) return
+  const number = event.pull_request?.number
+  if (!job.comments || number === undefined) return
   try {
-    await comment(`/repos/${repository}/issues`, event.pull_request.number, job.id, text)
+    await patiently(() => comment(`/repos/${repository}/issues`, number, job.id, text))
   } catch (thrown) {
-    const mayNot = thrown instanceof Refused && thrown.status === 403
+    const mayNot = thrown instanceof Refused && thrown.lacksRight
     const hint = mayNot ? ' The token needs pull-requests: write, which that of a fork never has.' : ''
     annotate('warning', `No comment was written: ${messageOf(thrown)}.${hint} The summary of the job has its text.`)
   }
@@ -111,7 +113,7 @@ async function comment(issues: string, number: number, test: string, text: strin
     async (response) => ((await response.json()) as { login: string }).login,
     (thrown: unknown) => {
       // The token of a job is that of an app, which is no user.
-      if (thrown instanceof Refused && thrown.status === 403) return variable('LOAD_COMMENT_AUTHOR')
+      if (thrown instanceof Refused && thrown.lacksRight) return variable('LOAD_COMMENT_AUTHOR')
       throw thrown
     },
   )

@@ -3,8 +3,9 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
+import { asking, patiently } from './asking.ts'
 import { DATABASE, REPORT } from './baseline.ts'
-import { asking, footer, putComment } from './comments.ts'
+import { footer, putComment } from './comments.ts'
 import { type Job, messageOf, type Occasion, Refusal, readInputs, variable, variableOf } from './job.ts'
 import { clearAway } from './mesh.ts'
 import { install } from './program.ts'
@@ -88,7 +89,9 @@ async function run(): Promise<number> {
   // On a branch, a baseline that was not replaced stays among the artifacts, where the next pipeline looks for it.
   if (request) rmSync(job.kept, { recursive: true, force: true })
   if (request && job.comments)
-    await comment(job, isReported).catch((thrown) => warn(`No comment was written: ${messageOf(thrown)}.`))
+    await patiently(() => comment(job, isReported)).catch((thrown) =>
+      warn(`No comment was written: ${messageOf(thrown)}.`),
+    )
   return code
 }
 

@@ -121,7 +121,10 @@ describe('in CI', () => {
       })
       assert.equal(pull.code, 0, pull.log)
       assert.match(pull.summary, SIDE_BY_SIDE)
-      assert.match(pull.log, /^::warning::No comment was written: .* 403\. The token needs pull-requests: write/m)
+      assert.match(
+        pull.log,
+        /^::warning::No comment was written: .* 403 \(Resource not .*\)\. The token needs pull-requests: write/m,
+      )
       assert.doesNotMatch(pull.log, /no threshold is held/)
       assert.deepEqual([forge.fired.length, forge.comments], [15, []])
     })
