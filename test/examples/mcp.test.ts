@@ -19,7 +19,7 @@ async function startServer() {
   const server = createServer(({ url = '', headers }, response) => {
     seen.push(`${url} ${headers.authorization ?? ''}`.trim())
     if (url === '/away') response.writeHead(302, { location: other.url })
-    response.end('{"id":17}')
+    response.end(url === '/half' ? '{"name":"\\ud83d"}' : '{"id":17}')
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const host = `127.0.0.1:${(server.address() as AddressInfo).port}`
@@ -121,7 +121,8 @@ describe('vajra mcp', function () {
   })
 
   it('answers with whole characters only', async () => {
-    assert.match(await here.call('plan', suiteOf({}, { name: 'half \ud83d' })), /half \ufffd/)
+    const text = await here.call('try', suiteOf({ http: '/half', extract: { name: 'json:$.name' } }))
+    assert.ok(text.includes('\ufffd') && text.isWellFormed(), text)
   })
 
   it('refuses what is above the ceiling, here and before a mesh hears of it', async () => {
