@@ -33,12 +33,14 @@ function occasion(): Occasion {
   return branch === variable('CI_DEFAULT_BRANCH') ? 'default-branch' : 'branch'
 }
 
-/** That of the base branch; without one, for a run that will not be the first, that of the default branch. */
-async function fetchBaseline(job: Job): Promise<void> {
+/** That of the base branch; without one, for a run that sets none, that of the default branch. @returns whether it is that */
+async function fetchBaseline(job: Job): Promise<boolean> {
   const usual = variable('CI_DEFAULT_BRANCH')
   const base = variable('CI_MERGE_REQUEST_TARGET_BRANCH_NAME') || variable('CI_COMMIT_BRANCH') || usual
   await fetchOf(base, job)
-  if (base !== usual && !job.setsBaseline && !existsSync(join(job.kept, REPORT))) await fetchOf(usual, job)
+  if (base === usual || job.setsBaseline || existsSync(join(job.kept, REPORT))) return false
+  await fetchOf(usual, job)
+  return true
 }
 
 /** From the artifacts of this job in the last pipeline that succeeded on a branch. Caches do not leave a protected one. */
@@ -83,11 +85,13 @@ async function run(): Promise<number> {
   const job: Job = { ...inputs, program: install(inputs.vajra), folder: resolve(FOLDER), kept: resolve(KEPT), scratch }
   // An earlier stage may have left its own.
   rmSync(job.kept, { recursive: true, force: true })
-  if (!job.baseline && !job.node)
-    await fetchBaseline(job).catch((thrown) => warn(`The baseline was not fetched: ${messageOf(thrown)}.`))
+  const isBorrowed =
+    !job.baseline &&
+    !job.node &&
+    (await fetchBaseline(job).catch((thrown) => warn(`The baseline was not fetched: ${messageOf(thrown)}.`)))
   const { code, isReported } = await runSuite(job, warn)
   // On a branch, a baseline that was not replaced stays among the artifacts, where the next pipeline looks for it.
-  if (request) rmSync(job.kept, { recursive: true, force: true })
+  if (request || isBorrowed) rmSync(job.kept, { recursive: true, force: true })
   if (request && job.comments)
     await patiently(() => comment(job, isReported)).catch((thrown) =>
       warn(`No comment was written: ${messageOf(thrown)}.`),

@@ -253,6 +253,10 @@ describe('in CI', () => {
       assert.match(own.body, SIDE_BY_SIDE)
       assert.match(own.body, /Commit feedc0de/)
       assert.equal(forge.comments.length, 111)
+
+      const branch = { LOAD_HOME: ROOT, CI_COMMIT_BRANCH: 'next', LOAD_SET_BASELINE: 'false' }
+      const third = await job({ ...branch, LOAD_NODES: '0', LOAD_VAJRA: 'true' })
+      assert.ok(!existsSync(join(third.artifacts, 'vajra-report/baseline')), 'what is borrowed is not handed on')
     })
 
     it('clones its scripts, and does not fail for want of a token', async () => {
