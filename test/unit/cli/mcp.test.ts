@@ -164,7 +164,7 @@ describe('llms.txt', () => {
 
   it('names every key of a suite, and every task', () => {
     const tasks = usableTasks([])
-    const [, keys = ''] = /## Keys of a suite(.*?)\n## /s.exec(page) ?? []
+    const [, keys = ''] = /Keys of a suite.*?\n\n(.*?)\n\n/s.exec(page) ?? []
     for (const key of Object.keys(suiteShape(tasks).shape)) assert.ok(keys.includes(`\`${key}\``), key)
     for (const task of tasks.keys()) assert.ok(page.includes(`\`${task}\``), task)
   })
