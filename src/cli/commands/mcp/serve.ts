@@ -1,5 +1,6 @@
 /** The Model Context Protocol on stdin and stdout, for as long as stdin lasts. All else that is said goes to stderr. */
 
+import { pipeline } from 'node:stream'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { McpServer } from '@modelcontextprotocol/server'
 import { StdioServerTransport, serveStdio } from '@modelcontextprotocol/server/stdio'
@@ -13,6 +14,7 @@ import { type Allowance, allowanceText } from './allowance.ts'
 import { Turns } from './firing.ts'
 import { type Grounds, groundsHere, groundsOnMesh } from './grounds.ts'
 import { languagePage } from './language.ts'
+import { screening } from './screening.ts'
 import { addTools, type Workplace } from './tools.ts'
 
 /** How long a run has to stop, and to tear down, once nobody listens; in milliseconds. */
@@ -30,7 +32,10 @@ export async function serveAssistant(
     return opened
   }
   const turns = new Turns()
-  const transport = new StdioServerTransport()
+  const input = screening((response) => void transport.send(response).catch(() => {}))
+  // The transport tells what fails here, and closes.
+  pipeline(process.stdin, input, () => {})
+  const transport = new StdioServerTransport(input)
   const connection = serveStdio(() => serverOf({ allowance, turns, grounds, context }), {
     transport,
     onerror: ({ message }) => context.stderr.write(`${loggedText(message)}\n`),
@@ -44,6 +49,7 @@ export async function serveAssistant(
   })
   // That cancels the calls that go on, and so stops their run.
   await connection.close()
+  input.destroy()
   await Promise.race([turns.free(), sleep(PARTING_MS, undefined, { ref: false })])
   await (await opened)?.close()
   interrupts.close()
