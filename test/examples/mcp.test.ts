@@ -193,7 +193,7 @@ describe('vajra mcp', function () {
     await sleep(500)
     assert.equal(target.seen.length, sent)
 
-    assert.match(await call('runs', {}), /stopped.*completed/s)
+    assert.match(await call('runs', { limit: null }), /stopped.*completed: crossed/s)
     assert.match(await call('compare', { before, after: 'last' }), new RegExp(`^(?![A-Z_]+:).*${before}`, 's'))
     assert.match(await call('report', { run: 'yesterday' }), /^RUN_UNKNOWN/)
   })

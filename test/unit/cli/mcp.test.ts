@@ -133,6 +133,14 @@ describe('what a suite of an assistant reaches for', () => {
     assert.deepEqual([await refused('abcdef'), await refused('abcdee')], [true, false])
   })
 
+  it('is told where a reference is not looked up, and where it is of another tool', async () => {
+    const { refusals } = await given(request({ json: { password: 'env:PASSWORD' } }))
+    assert.match(refusals[0]?.hint ?? '', /not looked up; write \{\{env\.PASSWORD\}\}.*--allow-reference/)
+    const foreign = 'config: { target: "http://127.0.0.1:8080" }\nscenarios: [{ flow: [{ get: { url: / } }] }]'
+    await assert.rejects(readGiven(foreign, USUAL), { hint: /artillery.*vajra import/ })
+    await assert.rejects(given({ load: 5 }), { hint: /the tool language/ })
+  })
+
   it('has no address filled in from the environment', async () => {
     await assert.rejects(given({}, { env: ['PATH'], target: '{{env.PATH}}' }), { code: 'SUITE_INVALID' })
   })

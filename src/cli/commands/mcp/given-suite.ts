@@ -27,19 +27,39 @@ export interface GivenSuite {
  */
 export async function readGiven(text: string, allowance: Allowance): Promise<GivenSuite> {
   const bare: SuiteSource = { text, format: 'yaml' }
-  const { suite, document, warnings } = valid(parseSuite(bare))
+  const parsed = parseSuite(bare)
+  const { suite, document, warnings } = valid(parsed, parsed.ok ? undefined : await importHint(text))
   const ofFiles = fileProblems(suite, allowance)
-  const refusals = [...ofFiles, ...reachProblems(suite, document, allowance)]
+  const refusals = [...ofFiles, ...reachProblems(suite, document, allowance)].map((one) => withWarning(one, warnings))
   if (ofFiles.length > 0 || allowance.folder === undefined) return { suite, source: bare, warnings, refusals }
   const source = await withDataFiles(bare, join(allowance.folder, 'suite.yaml'))
   return { suite: valid(await checkSuite(source)).suite, source, warnings, refusals }
 }
 
-function valid(parsed: ParsedSuite): Extract<ParsedSuite, { ok: true }> {
+/** The importers are large, and loaded only for what is no suite. */
+async function importHint(text: string): Promise<string | undefined> {
+  const { foreignFile, importerOf } = await import('../../../reading/importing/import-suite.ts')
+  const importer = importerOf(foreignFile('suite', text))
+  return (
+    importer && `this is of another tool (${importer.name}): the user can make a suite of it with vajra import FILE`
+  )
+}
+
+/** What is refused may not have been meant, as a reference where none is looked up: a flag would not help then. */
+function withWarning(refusal: Problem, warnings: readonly Problem[]): Problem {
+  const warning = warnings.find(({ path }) => path === refusal.path)
+  if (warning === undefined) return refusal
+  return { ...refusal, hint: [warning.message, warning.hint, refusal.hint].filter(Boolean).join('; ') }
+}
+
+function valid(
+  parsed: ParsedSuite,
+  hint = 'the tool language tells how a suite is written',
+): Extract<ParsedSuite, { ok: true }> {
   if (parsed.ok) return parsed
   throw new VajraError('SUITE_INVALID', 'the suite is not valid', {
     problems: parsed.problems,
-    hint: 'the tool language tells how a suite is written',
+    hint,
   })
 }
 

@@ -2,9 +2,11 @@
 
 import type { Problem } from '../../../base/errors.ts'
 import type { Report } from '../../../metrics/documents/report-document.ts'
+import { outcomeOf } from '../../../metrics/history/outcome.ts'
 import { thresholdWords } from '../../../metrics/thresholds/threshold-words.ts'
 import { targetsOf } from '../../../node/firing/allow-target.ts'
 import { renderPlot } from '../../../outputs/terminal/plot.ts'
+import { type RunsTableRow, renderRuns } from '../../../outputs/terminal/runs-table.ts'
 import { printable } from '../../../outputs/terminal/style.ts'
 import { renderSummary } from '../../../outputs/terminal/summary/summary.ts'
 import { summarizeSuite } from '../../../suite/load/planned/summary.ts'
@@ -38,7 +40,7 @@ function refusedText(problems: readonly Problem[]): string {
 export function validText(given: GivenSuite, allowance: Allowance): string {
   const { suite, warnings } = given
   const refusals = refusalsOf(given, runProblems(suite, allowance))
-  return `valid: ${suite.name}, ${formatDuration(suite.durationMs)}\n${warningText(warnings)}${refusedText(refusals)}`
+  return `valid: ${suite.name}, ${formatDuration(suite.durationMs)}\n${warningText(warnings).replace(/^vajra: /, '')}${refusedText(refusals)}`
 }
 
 export function planText(given: GivenSuite, allowance: Allowance): string {
@@ -56,6 +58,15 @@ export function planText(given: GivenSuite, allowance: Allowance): string {
     ...thresholdWords(suite).map((words) => `  ${words}`),
     ...renderPlot(suite, { colour: false, width: 80, unicode: false }),
   ].join('\n')
+}
+
+/** A run that is `completed` may have gone badly: that stands beside it. */
+export function runsText(runs: readonly RunsTableRow[]): string {
+  const rows = runs.map((run) => {
+    const { word, tone } = outcomeOf(run)
+    return tone === 'bad' && word !== run.status ? { ...run, status: `${run.status}: ${word}` } : run
+  })
+  return renderRuns(rows, { colour: false })
 }
 
 export const REPORT_PARTS = ['summary', 'totals', 'scenarios', 'thresholds', 'timeline', 'all'] as const

@@ -7,7 +7,6 @@ import { RUN_ID_PATTERN, type RunId } from '../../../base/ids.ts'
 import type { LiveTotals } from '../../../metrics/documents/live-document.ts'
 import { renderComparison } from '../../../outputs/terminal/comparison.ts'
 import { renderLiveLine } from '../../../outputs/terminal/live.ts'
-import { renderRuns } from '../../../outputs/terminal/runs-table.ts'
 import type { Suite } from '../../../suite/contents/spec.ts'
 import { errorText } from '../../process/error-text.ts'
 import type { ProcessContext } from '../../process/process-context.ts'
@@ -17,7 +16,7 @@ import { runGiven, type Turns, tryGiven } from './firing.ts'
 import { admit, readGiven } from './given-suite.ts'
 import type { Grounds } from './grounds.ts'
 import { languagePage } from './language.ts'
-import { clipped, PAGE, planText, REPORT_PARTS, reportText, validText } from './texts.ts'
+import { clipped, PAGE, planText, REPORT_PARTS, reportText, runsText, validText } from './texts.ts'
 
 export interface Workplace {
   readonly allowance: Allowance
@@ -134,7 +133,7 @@ function addReadingTools(server: McpServer, { grounds }: Workplace): void {
       answer(async () => {
         const runs = await (await grounds()).runs(limit)
         if (runs.length === 0) return 'there is no run yet'
-        return clipped(renderRuns(runs, { colour: false, width: undefined, oneSuite: false }), () => 'ask for fewer')
+        return clipped(runsText(runs), () => 'ask for fewer')
       }),
   )
   server.registerTool(
