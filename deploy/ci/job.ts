@@ -20,6 +20,7 @@ export class Refusal extends Error {
 
 export interface Inputs {
   readonly suite: string
+  readonly name: string
   /** Tells the test from others, in letters that every key, file name and comment may have. */
   readonly id: string
   readonly flags: readonly string[]
@@ -85,7 +86,7 @@ export function readInputs(occasion: Occasion, called: (input: string) => string
   // A mesh has one baseline of a suite, and a CI system one for each branch.
   const isBase = occasion === 'default-branch' || (occasion === 'branch' && !node)
   return {
-    ...{ suite, node, baseline, comments },
+    ...{ suite, name, node, baseline, comments },
     id: `${name.replace(/\W+/g, '-').slice(-60).replace(/^-|-$/g, '')}-${digest(name)}`,
     flags: [...(target ? [`--target=${target}`] : []), ...lines.flatMap(wordsOf)],
     nodes: Number(nodes),

@@ -13,6 +13,10 @@ export const COMMENT = 'comment.md'
 /** How `vajra run` refuses, before it fires, a baseline that the suite has no use for. */
 const NO_USE = 'no threshold is held against it'
 
+const FIRST_BASELINE =
+  'This run is the first baseline of the thresholds that were not judged, so they do not fail the job.'
+const NO_BASELINE = 'In CI, a run on the base branch makes the baseline: let the job run there, and then here again.'
+
 export interface Outcome {
   readonly code: number
   readonly isReported: boolean
@@ -53,9 +57,12 @@ export async function runSuite(job: Job, warn: Warn): Promise<Outcome> {
   const isKept = isBaseline && !job.node
   if (isKept) keep(job)
   const blocks = blocksOf(job, code, report, before?.report)
-  if (isBaseline && code === EXIT.crossed && lacksOnlyBaseline(report!)) {
-    blocks.push('This run is the first baseline of the thresholds that were not judged, so they do not fail the job.')
-    code = 0
+  if (code === EXIT.crossed && report !== undefined && lacksOnlyBaseline(report)) {
+    blocks.push(isBaseline ? FIRST_BASELINE : NO_BASELINE)
+    if (isBaseline) {
+      blocks[0] = blocks[0]!.replace(/^### ❌/, '### ⚠️')
+      code = 0
+    }
   }
   writeFileSync(file(COMMENT), `${blocks.join('\n\n')}\n`)
   return { code, isReported: report !== undefined, isKept }
@@ -126,8 +133,12 @@ function lacksOnlyBaseline({ thresholds }: Report): boolean {
 function blocksOf(job: Job, code: number, report?: Report, before?: Report): string[] {
   const file = join(job.folder, COMMENT)
   const written = existsSync(file) ? readFileSync(file, 'utf8').trim() : ''
-  if (report === undefined || written === '')
-    return [`### ❌ Load test: \`${job.id}\``, `**It ended with exit code ${code}.** The log of the job says why.`]
+  if (report === undefined || written === '') {
+    // No word of the log: secrets are masked there, and would not be in a comment.
+    const why = code === EXIT.invalid ? ': the suite, or a flag, is not valid' : ''
+    const head = `### ❌ Load test: \`${job.name.replace(/[`\s]+/g, ' ')}\``
+    return [head, `**It ended with exit code ${code}${why}.** The log of the job says more.`]
+  }
   const isCompared = /^#### Against the baseline /m.test(written)
   if (before !== undefined && (!isCompared || job.baseline)) return [written, sideBySide(before, report)]
   return isCompared ? [written] : [written, 'There is no baseline to compare with yet.']
