@@ -1,10 +1,11 @@
 /** The job of `gitlab.yml`: `node gitlab.ts run|stop`. */
 
-import { mkdirSync, readFileSync, rmSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
+import { asking, patiently } from './asking.ts'
 import { DATABASE, REPORT } from './baseline.ts'
-import { asking, footer, putComment } from './comments.ts'
+import { footer, putComment } from './comments.ts'
 import { type Job, messageOf, type Occasion, Refusal, readInputs, variable, variableOf } from './job.ts'
 import { clearAway } from './mesh.ts'
 import { install } from './program.ts'
@@ -32,10 +33,18 @@ function occasion(): Occasion {
   return branch === variable('CI_DEFAULT_BRANCH') ? 'default-branch' : 'branch'
 }
 
-/** From the artifacts of this job in the last pipeline that succeeded on the base branch. Caches do not leave a protected one. */
-async function fetchBaseline({ kept, nodes }: Job): Promise<void> {
-  const branch =
-    variable('CI_MERGE_REQUEST_TARGET_BRANCH_NAME') || variable('CI_COMMIT_BRANCH') || variable('CI_DEFAULT_BRANCH')
+/** That of the base branch; without one, for a run that sets none, that of the default branch. @returns whether it is that */
+async function fetchBaseline(job: Job): Promise<boolean> {
+  const usual = variable('CI_DEFAULT_BRANCH')
+  const base = variable('CI_MERGE_REQUEST_TARGET_BRANCH_NAME') || variable('CI_COMMIT_BRANCH') || usual
+  await fetchOf(base, job)
+  if (base === usual || job.setsBaseline || existsSync(join(job.kept, REPORT))) return false
+  await fetchOf(usual, job)
+  return true
+}
+
+/** From the artifacts of this job in the last pipeline that succeeded on a branch. Caches do not leave a protected one. */
+async function fetchOf(branch: string, { kept, nodes }: Job): Promise<void> {
   const artifacts = `${api}${project}/jobs/artifacts/${encodeURIComponent(branch)}/raw/${KEPT}`
   const headers = token ? { 'private-token': token } : { 'job-token': variable('CI_JOB_TOKEN') }
   const signal = AbortSignal.timeout(DOWNLOAD_MS)
@@ -60,10 +69,12 @@ async function comment({ id, folder }: Job, isReported: boolean): Promise<void> 
   const path = `${project}/merge_requests/${request}/notes`
   const log = variable('CI_JOB_URL')
   const links = { 'the whole report': isReported ? `${log}/artifacts/file/${FOLDER}/report.html` : '', log }
+  // With merged results, the commit of the job is one that nobody has made.
+  const commit = variable('CI_MERGE_REQUEST_SOURCE_BRANCH_SHA') || variable('CI_COMMIT_SHA')
   await putComment<{ readonly author: { readonly id: number } }>(
     { ask, path, change: (note) => ['PUT', `${path}/${note}`], isOwn: ({ author }) => author.id === user.id },
     id,
-    readFileSync(join(folder, COMMENT), 'utf8') + footer(variable('CI_COMMIT_SHA'), links),
+    readFileSync(join(folder, COMMENT), 'utf8') + footer(commit, links),
   )
 }
 
@@ -74,13 +85,17 @@ async function run(): Promise<number> {
   const job: Job = { ...inputs, program: install(inputs.vajra), folder: resolve(FOLDER), kept: resolve(KEPT), scratch }
   // An earlier stage may have left its own.
   rmSync(job.kept, { recursive: true, force: true })
-  if (!job.baseline && !job.node)
-    await fetchBaseline(job).catch((thrown) => warn(`The baseline was not fetched: ${messageOf(thrown)}.`))
+  const isBorrowed =
+    !job.baseline &&
+    !job.node &&
+    (await fetchBaseline(job).catch((thrown) => warn(`The baseline was not fetched: ${messageOf(thrown)}.`)))
   const { code, isReported } = await runSuite(job, warn)
   // On a branch, a baseline that was not replaced stays among the artifacts, where the next pipeline looks for it.
-  if (request) rmSync(job.kept, { recursive: true, force: true })
+  if (request || isBorrowed) rmSync(job.kept, { recursive: true, force: true })
   if (request && job.comments)
-    await comment(job, isReported).catch((thrown) => warn(`No comment was written: ${messageOf(thrown)}.`))
+    await patiently(() => comment(job, isReported)).catch((thrown) =>
+      warn(`No comment was written: ${messageOf(thrown)}.`),
+    )
   return code
 }
 

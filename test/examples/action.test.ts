@@ -72,8 +72,9 @@ describe('in CI', () => {
   })
 
   describe('the GitHub Action', () => {
-    it('puts no expression into a script, and has each input in its manual', () => {
+    it('puts no expression into a script, pins other actions, and has each input in its manual', () => {
       for (const { run } of ACTION.runs.steps) assert.doesNotMatch(run ?? '', /\$\{\{/)
+      for (const { uses } of ACTION.runs.steps) assert.match(uses ?? '', /^$|@[0-9a-f]{40}$/)
       const manual = readFileSync(join(ROOT, 'docs/ci.md'), 'utf8')
       for (const name of Object.keys({ ...ACTION.inputs, ...ACTION.outputs }))
         assert.ok(manual.includes(`\`${name}\``), name)
@@ -83,12 +84,14 @@ describe('in CI', () => {
       const { vajra, pids } = noting()
       const main = await play({ inputs: { vajra, nodes: '2' } })
       assert.equal(main.code, 0, main.log)
-      assert.match(main.summary, /first baseline/)
+      assert.match(main.summary, /^### ⚠️.*first baseline/s)
       assert.equal(reportOf(main).coverage.nodes.length, 2)
       assert.equal(forge.fired.length, 10)
       assert.deepEqual(forge.comments, [])
 
-      const pull = await play({ inputs: { vajra, flags: '--rate 5/s' }, pull: 3 })
+      // Into a branch that has no baseline of its own.
+      const variables = { GITHUB_BASE_REF: 'next' }
+      const pull = await play({ inputs: { vajra, flags: '--rate 5/s' }, pull: 3, variables })
       assert.deepEqual([pull.code, pull.outputs['exit-code']], [99, '99'], pull.log)
       assert.deepEqual(pull.ran, ['runtime', 'prepare', 'restore', 'run', 'stop', 'upload', 'tell', 'verdict'])
       assert.equal(reportOf(pull).thresholds[0].baseline.runId, reportOf(main).runId)
@@ -98,9 +101,10 @@ describe('in CI', () => {
       assert.ok(body.endsWith(pull.summary))
       assert.ok(body.includes(`Commit feedc0de · [the whole report](${pull.outputs['report-url']})`))
       assert.deepEqual(pids().map(isRunning), [false, false, false])
+      assert.deepEqual(globSync(at('.vajra*')), [])
     })
 
-    it('runs in one process against a file, takes inputs as text, and passes without a comment for a fork', async () => {
+    it('runs in one process against a file, takes inputs as text, and passes without upload or comment', async () => {
       const odd = '$(touch made); `touch made` "\''
       const main = await play({ inputs: { nodes: '0', name: odd, flags: `--tag note=${odd}\n\n--duration '500ms'` } })
       assert.equal(main.code, 0, main.log)
@@ -109,10 +113,18 @@ describe('in CI', () => {
 
       writeSuite('plain.yaml', 'count>0')
       const baseline = cluster.write('main.json', JSON.stringify(reportOf(main)))
-      const pull = await play({ inputs: { suite: 'plain.yaml', baseline }, pull: 3, token: 'of-a-fork' })
+      const pull = await play({
+        inputs: { suite: 'plain.yaml', baseline },
+        pull: 3,
+        token: 'of-a-fork',
+        failing: 'upload',
+      })
       assert.equal(pull.code, 0, pull.log)
       assert.match(pull.summary, SIDE_BY_SIDE)
-      assert.match(pull.log, /^::warning::No comment was written: .* 403\. The token needs pull-requests: write/m)
+      assert.match(
+        pull.log,
+        /^::warning::No comment was written: .* 403 \(Resource not .*\)\. The token needs pull-requests: write/m,
+      )
       assert.doesNotMatch(pull.log, /no threshold is held/)
       assert.deepEqual([forge.fired.length, forge.comments], [15, []])
     })
@@ -135,6 +147,7 @@ describe('in CI', () => {
       const ending = (code: number) => ({ nodes: '0', vajra: cluster.write('ends.js', `process.exit(${code})`) })
       assert.equal((await play({ inputs: ending(104), pull: 3 })).code, 104)
       const [{ body: first } = assert.fail('no comment')] = forge.comments.splice(0)
+      assert.match(first, /`shop\.yaml`.*104: the suite, or a flag, is not valid/s)
       const copy = forge.add(3, 'eve', first)
       const other = forge.add(3, BOT, first.replace('shop-yaml', 'cart-yaml'))
       for (let count = 0; count < 210; count++) forge.add(3, 'eve', 'Looks good.')
@@ -148,6 +161,14 @@ describe('in CI', () => {
 
       await play({ inputs: { ...ending(1), 'github-token': 'of-ada' }, pull: 3 })
       assert.deepEqual([forge.by('ada', 3).length, own.body.includes('exit code 107')], [1, true])
+    })
+
+    it('looks for the baseline of the branch that a merge queue leads to', async () => {
+      const keyOf = async (rest: Omit<Play, 'inputs'>) =>
+        (await play({ inputs: {}, failing: 'run', ...rest })).steps.prepare?.['restore-key'] ?? assert.fail('no key')
+      const variables = { GITHUB_EVENT_NAME: 'merge_group', GITHUB_REF_NAME: 'gh-readonly-queue/main/pr-3' }
+      const event = { merge_group: { base_ref: 'refs/heads/main' } }
+      assert.equal(await keyOf({ variables, event }), await keyOf({}))
     })
 
     it('stops its nodes when the step is killed', async () => {
@@ -223,10 +244,20 @@ describe('in CI', () => {
       assert.match(readFileSync(join(first.artifacts, linked), 'utf8'), /^<!doctype html>/i)
 
       for (let count = 0; count < 110; count++) forge.add(4, 'grace', own.body)
-      const second = await job({ ...request, LOAD_NODES: '0' })
+      const second = await job({
+        ...request,
+        LOAD_NODES: '0',
+        CI_MERGE_REQUEST_TARGET_BRANCH_NAME: 'next/2',
+        CI_MERGE_REQUEST_SOURCE_BRANCH_SHA: 'feedc0de'.repeat(5),
+      })
       assert.equal(second.code, 99, second.log)
       assert.match(own.body, SIDE_BY_SIDE)
+      assert.match(own.body, /Commit feedc0de/)
       assert.equal(forge.comments.length, 111)
+
+      const branch = { LOAD_HOME: ROOT, CI_COMMIT_BRANCH: 'next', LOAD_SET_BASELINE: 'false' }
+      const third = await job({ ...branch, LOAD_NODES: '0', LOAD_VAJRA: 'true' })
+      assert.ok(!existsSync(join(third.artifacts, 'vajra-report/baseline')), 'what is borrowed is not handed on')
     })
 
     it('clones its scripts, and does not fail for want of a token', async () => {

@@ -19,7 +19,7 @@ async function startServer() {
   const server = createServer(({ url = '', headers }, response) => {
     seen.push(`${url} ${headers.authorization ?? ''}`.trim())
     if (url === '/away') response.writeHead(302, { location: other.url })
-    response.end('{"id":17}')
+    response.end(url === '/half' ? '{"name":"\\ud83d"}' : '{"id":17}')
   })
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const host = `127.0.0.1:${(server.address() as AddressInfo).port}`
@@ -102,12 +102,10 @@ describe('vajra mcp', function () {
     const namesOf = (reads: boolean) =>
       tools.filter((one) => one.annotations?.readOnlyHint === reads).map((one) => one.name)
     assert.deepEqual(namesOf(false), ['try', 'run'])
-    assert.deepEqual(namesOf(true), ['validate', 'plan', 'runs', 'report', 'compare'])
+    assert.deepEqual(namesOf(true), ['language', 'validate', 'plan', 'runs', 'report', 'compare'])
     const { contents } = await here.client.readResource({ uri: 'vajra://llms.txt' })
-    assert.equal(
-      (contents[0] as { text: string }).text,
-      readFileSync(join(import.meta.dirname, '../../llms.txt'), 'utf8'),
-    )
+    const page = readFileSync(join(import.meta.dirname, '../../llms.txt'), 'utf8')
+    assert.deepEqual([(contents[0] as { text: string }).text, await here.call('language', {})], [page, page])
   })
 
   it('checks and plans without sending, and without the flag fires at nothing', async () => {
@@ -120,6 +118,11 @@ describe('vajra mcp', function () {
     const data = { people: { file: join(cluster.folder, 'private.csv') } }
     assert.match(await closed.call('validate', suiteOf({ http: '/{{people.x}}' }, { data })), /no files may be read/)
     assert.deepEqual(target.seen, [])
+  })
+
+  it('answers with whole characters only', async () => {
+    const text = await here.call('try', suiteOf({ http: '/half', extract: { name: 'json:$.name' } }))
+    assert.ok(text.includes('\ufffd') && text.isWellFormed(), text)
   })
 
   it('refuses what is above the ceiling, here and before a mesh hears of it', async () => {
@@ -190,7 +193,7 @@ describe('vajra mcp', function () {
     await sleep(500)
     assert.equal(target.seen.length, sent)
 
-    assert.match(await call('runs', {}), /stopped.*completed/s)
+    assert.match(await call('runs', { limit: null }), /stopped.*completed: crossed/s)
     assert.match(await call('compare', { before, after: 'last' }), new RegExp(`^(?![A-Z_]+:).*${before}`, 's'))
     assert.match(await call('report', { run: 'yesterday' }), /^RUN_UNKNOWN/)
   })

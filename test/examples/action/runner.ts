@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import type { ChildProcess } from 'node:child_process'
 import { cpSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
-import { basename, join } from 'node:path'
+import { basename, isAbsolute, join } from 'node:path'
 import { parse } from 'yaml'
 import { shell, type Variables } from './shell.ts'
 
@@ -12,6 +12,7 @@ export const ROOT = join(import.meta.dirname, '../../..')
 interface Step {
   readonly id: string
   readonly if?: string
+  readonly 'continue-on-error'?: boolean
   readonly run?: string
   readonly shell?: string
   readonly env?: Variables
@@ -27,18 +28,22 @@ export const ACTION = parse(readFileSync(join(ROOT, 'action.yml'), 'utf8')) as {
 
 /** Inputs of other actions, of those that their own `action.yml` has; with `!` where they must be given. */
 const INPUTS: Readonly<Record<string, readonly string[]>> = {
-  'actions/setup-node@v6': ['node-version', 'package-manager-cache'],
-  'actions/cache/restore@v5': ['path!', 'key!', 'restore-keys'],
-  'actions/cache/save@v5': ['path!', 'key!'],
-  'actions/upload-artifact@v6': ['name', 'path!', 'overwrite'],
+  'actions/setup-node': ['node-version', 'package-manager-cache'],
+  'actions/cache/restore': ['path!', 'key!', 'restore-keys'],
+  'actions/cache/save': ['path!', 'key!'],
+  'actions/upload-artifact': ['name', 'path!', 'overwrite'],
 }
 
 export interface Play {
   readonly inputs: Variables
   /** A push to `main` where there is none. */
   readonly pull?: number
+  /** More of the event. */
+  readonly event?: object
   readonly token?: string
   readonly variables?: Variables
+  /** The id of a step that fails. */
+  readonly failing?: string
   /** Is given the process of the step `run`; the job counts as cancelled then. */
   readonly cancel?: (child: ChildProcess) => Promise<void>
 }
@@ -54,11 +59,11 @@ export class Runner {
     this.#api = api
   }
 
-  async play({ inputs, pull, token = 'of-the-job', variables, cancel }: Play) {
+  async play({ inputs, pull, event, token = 'of-the-job', variables, failing, cancel }: Play) {
     for (const name of Object.keys(inputs)) assert.ok(name in ACTION.inputs, `input ${name}`)
     const files = mkdtempSync(join(this.#folder, 'job-'))
     const ref = pull ? `${pull}/merge` : 'main'
-    const env = { ...this.#variables(files, ref, pull), ...variables }
+    const env = { ...this.#variables(files, ref, pull, event), ...variables }
     const outputs: Record<string, Variables> = {}
     const artifacts: Record<string, Variables> = {}
     const [ran, state] = [[] as string[], { code: 0, log: '', isCancelled: false }]
@@ -82,6 +87,10 @@ export class Runner {
       const terms = step.if?.replace(/^\$\{\{ | \}\}$/g, '').split(' && ') ?? []
       if (![...terms, ...(step.if?.includes('()') ? [] : ['success()'])].every(holds)) continue
       ran.push(step.id)
+      if (step.id === failing) {
+        if (!step['continue-on-error']) state.code ||= 1
+        continue
+      }
       if (step.run === undefined) {
         outputs[step.id] = this.#use(step.uses ?? '', filled(step.with), ref, artifacts)
         continue
@@ -98,12 +107,15 @@ export class Runner {
     }
     const given = Object.entries(ACTION.outputs).map(([name, { value }]) => [name, fill(value)] as const)
     const summary = readFileSync(join(files, 'summary'), 'utf8')
-    return { ...state, ran, artifacts, summary, outputs: Object.fromEntries(given) }
+    return { ...state, ran, artifacts, summary, steps: outputs, outputs: Object.fromEntries(given) }
   }
 
-  #variables(files: string, ref: string, pull: number | undefined): Variables {
+  #variables(files: string, ref: string, pull: number | undefined, event?: object): Variables {
     const request = pull && { pull_request: { number: pull, head: { sha: 'feedc0de'.repeat(5) } } }
-    writeFileSync(join(files, 'event'), JSON.stringify({ ...request, repository: { default_branch: 'main' } }))
+    writeFileSync(
+      join(files, 'event'),
+      JSON.stringify({ ...request, ...event, repository: { default_branch: 'main' } }),
+    )
     writeFileSync(join(files, 'summary'), '')
     return {
       GITHUB_ACTION_PATH: ROOT,
@@ -123,20 +135,22 @@ export class Runner {
   }
 
   #use(action: string, given: Variables, ref: string, artifacts: Record<string, Variables>): Variables {
-    const known = INPUTS[action] ?? assert.fail(action)
+    const known = INPUTS[/^(.*)@[0-9a-f]{40}$/.exec(action)?.[1] ?? ''] ?? assert.fail(action)
     for (const name of Object.keys(given)) assert.ok(known.includes(name) || known.includes(`${name}!`), name)
     for (const name of known) assert.ok(!name.endsWith('!') || given[name.slice(0, -1)], name)
     const { path = '', key = '', name = '' } = given
     if (action.includes('cache')) assert.match(key, /^[^,]{1,512}$/)
+    if (action.includes('cache')) assert.ok(!isAbsolute(path), 'runners with other folders find the cache too')
     if (action.includes('cache/save')) {
       assert.ok(!this.caches.some((cache) => cache.key === key), 'a key is written once')
       const folder = mkdtempSync(join(this.#folder, 'cache-'))
-      cpSync(path, folder, { recursive: true })
+      cpSync(join(this.#folder, path), folder, { recursive: true })
       this.caches.push({ key, path, ref, folder })
     } else if (action.includes('cache/restore')) {
       const seen = this.caches.filter((cache) => cache.path === path && [ref, 'main'].includes(cache.ref))
-      const found = seen.findLast((cache) => cache.key.startsWith(given['restore-keys'] ?? key))
-      if (found) cpSync(found.folder, path, { recursive: true })
+      const prefixes = [key, ...(given['restore-keys']?.split('\n').filter(Boolean) ?? [])]
+      const [found] = prefixes.flatMap((prefix) => seen.findLast((cache) => cache.key.startsWith(prefix)) ?? [])
+      if (found) cpSync(found.folder, join(this.#folder, path), { recursive: true })
     } else if (action.includes('upload')) {
       assert.match(name, /^[^":<>|*?\\/\r\n]+$/)
       const paths = path.trim().split('\n')

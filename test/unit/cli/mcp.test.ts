@@ -119,6 +119,28 @@ describe('what a suite of an assistant reaches for', () => {
     })
   }
 
+  it('has no more tokens than the ceiling bears', async () => {
+    const client = { tokenUrl: 'http://127.0.0.1:8080/token', clientId: 'a', clientSecret: 'env:KEY' }
+    const refused = async (scopes: string) => {
+      const mix = [...scopes].map((scope, at) => ({
+        name: `m${at}`,
+        weight: 1,
+        http: '/',
+        auth: { oauth2: { ...client, scope } },
+      }))
+      return (await given({ http: undefined, mix })).refusals.some(({ message }) => /^6 tokens/.test(message))
+    }
+    assert.deepEqual([await refused('abcdef'), await refused('abcdee')], [true, false])
+  })
+
+  it('is told where a reference is not looked up, and where it is of another tool', async () => {
+    const { refusals } = await given(request({ json: { password: 'env:PASSWORD' } }))
+    assert.match(refusals[0]?.hint ?? '', /not looked up; write \{\{env\.PASSWORD\}\}.*--allow-reference/)
+    const foreign = 'config: { target: "http://127.0.0.1:8080" }\nscenarios: [{ flow: [{ get: { url: / } }] }]'
+    await assert.rejects(readGiven(foreign, USUAL), { hint: /artillery.*vajra import/ })
+    await assert.rejects(given({ load: 5 }), { hint: /the tool language/ })
+  })
+
   it('has no address filled in from the environment', async () => {
     await assert.rejects(given({}, { env: ['PATH'], target: '{{env.PATH}}' }), { code: 'SUITE_INVALID' })
   })
@@ -129,6 +151,10 @@ describe('a long answer to an assistant', () => {
     const text = `${'a'.repeat(12_000)}bc`
     assert.equal(clipped(text, String), `${'a'.repeat(12_000)}\n[2 more characters; 12000]`)
     assert.equal(clipped(text, String, 12_000), 'bc')
+  })
+
+  it('is not cut within a character', () => {
+    assert.equal(clipped(`${'a'.repeat(11_999)}😀`, String), `${'a'.repeat(11_999)}\n[2 more characters; 11999]`)
   })
 })
 
@@ -146,7 +172,7 @@ describe('llms.txt', () => {
 
   it('names every key of a suite, and every task', () => {
     const tasks = usableTasks([])
-    const [, keys = ''] = /## Keys of a suite(.*?)\n## /s.exec(page) ?? []
+    const [, keys = ''] = /Keys of a suite.*?\n\n(.*?)\n\n/s.exec(page) ?? []
     for (const key of Object.keys(suiteShape(tasks).shape)) assert.ok(keys.includes(`\`${key}\``), key)
     for (const task of tasks.keys()) assert.ok(page.includes(`\`${task}\``), task)
   })

@@ -7,7 +7,6 @@ import { RUN_ID_PATTERN, type RunId } from '../../../base/ids.ts'
 import type { LiveTotals } from '../../../metrics/documents/live-document.ts'
 import { renderComparison } from '../../../outputs/terminal/comparison.ts'
 import { renderLiveLine } from '../../../outputs/terminal/live.ts'
-import { renderRuns } from '../../../outputs/terminal/runs-table.ts'
 import type { Suite } from '../../../suite/contents/spec.ts'
 import { errorText } from '../../process/error-text.ts'
 import type { ProcessContext } from '../../process/process-context.ts'
@@ -16,7 +15,8 @@ import { runProblems, trialProblems } from './ceiling.ts'
 import { runGiven, type Turns, tryGiven } from './firing.ts'
 import { admit, readGiven } from './given-suite.ts'
 import type { Grounds } from './grounds.ts'
-import { clipped, PAGE, planText, REPORT_PARTS, reportText, validText } from './texts.ts'
+import { languagePage } from './language.ts'
+import { clipped, PAGE, planText, REPORT_PARTS, reportText, runsText, validText } from './texts.ts'
 
 export interface Workplace {
   readonly allowance: Allowance
@@ -30,9 +30,7 @@ const READS = { readOnlyHint: true, destructiveHint: false, idempotentHint: true
 /** A suite may have any method: what it does to its target nobody here can know. */
 const FIRES = { readOnlyHint: false, destructiveHint: true, idempotentHint: false, openWorldHint: true }
 
-const suite = z
-  .string()
-  .describe('The text of the suite, YAML or JSON. The resource vajra://llms.txt has its language.')
+const suite = z.string().describe('The text of the suite, YAML or JSON. The tool language tells how it is written.')
 const run = z.string().describe('The id of a run, or "last" for the newest.')
 const offset = z.int().min(0).optional().describe('Where to go on in an answer that was cut, as its end says.')
 
@@ -45,6 +43,17 @@ export function addTools(server: McpServer, workplace: Workplace): void {
 }
 
 function addCheckingTools(server: McpServer, { allowance }: Workplace): void {
+  // A resource too. But the protocol leaves resources to the application, and many give a model no way to ask for one.
+  server.registerTool(
+    'language',
+    {
+      title: 'Read how a suite is written',
+      description: 'The language of load test suites in one page, with examples. Read it before writing a suite.',
+      inputSchema: z.strictObject({}),
+      annotations: READS,
+    },
+    () => answer(languagePage),
+  )
   server.registerTool(
     'validate',
     {
@@ -97,7 +106,7 @@ function addFiringTools(server: McpServer, { allowance, turns, grounds, context 
     'run',
     {
       title: 'Run a load test',
-      description: `Sends real load, tells its progress, and answers with the summary once it is over. Cancelling the call stops the run. ${allowanceText(allowance)}`,
+      description: `Sends real load, tells its progress, and answers with the summary once it is over. Cancelling the call stops the run, and many clients cancel after 60 s: keep setup, load, gracefulStop (30s unless given) and teardown below that. Of a cancelled run, report with run "last" has the figures. ${allowanceText(allowance)}`,
       inputSchema: z.strictObject({ suite }),
       annotations: FIRES,
     },
@@ -124,7 +133,7 @@ function addReadingTools(server: McpServer, { grounds }: Workplace): void {
       answer(async () => {
         const runs = await (await grounds()).runs(limit)
         if (runs.length === 0) return 'there is no run yet'
-        return clipped(renderRuns(runs, { colour: false, width: undefined, oneSuite: false }), () => 'ask for fewer')
+        return clipped(runsText(runs), () => 'ask for fewer')
       }),
   )
   server.registerTool(
@@ -169,12 +178,13 @@ function addReadingTools(server: McpServer, { grounds }: Workplace): void {
 
 /** What goes wrong is an answer too, so that the model reads it. */
 async function answer(work: () => Promise<string>): Promise<CallToolResult> {
+  // Clients in Python and Rust drop a whole message that has half a character, as a target's JSON or a cut may leave.
+  const contentOf = (text: string) => [{ type: 'text' as const, text: text.toWellFormed() }]
   try {
-    return { content: [{ type: 'text', text: await work() }] }
+    return { content: contentOf(await work()) }
   } catch (thrown) {
     const error = thrown instanceof VajraError ? thrown : new VajraError('INTERNAL', messageOf(thrown))
-    const text = clipped(errorText(error).replace(/^vajra/, error.code), mendFirst)
-    return { content: [{ type: 'text', text }], isError: true }
+    return { content: contentOf(clipped(errorText(error).replace(/^vajra/, error.code), mendFirst)), isError: true }
   }
 }
 
