@@ -1,7 +1,8 @@
 /** The parameters and files of an HTTP sampler: as a query, a form, parts, JSON or a text. */
 
 import type { Written } from '../common/importer.ts'
-import { type Element, entries, isOn, said, type Tag } from './plan/elements.ts'
+import { type Element, entries, isOn, property, said, type Tag } from './plan/elements.ts'
+import { piecesOf } from './plan/functions.ts'
 import type { Reading } from './plan/reading.ts'
 import { isSecret, type Values } from './plan/values.ts'
 
@@ -21,7 +22,8 @@ export function queryOf(parameters: readonly Tag[], values: Values): string {
         : values
             .template(one)
             .replaceAll(/(?<!\\)(\{\{.*?\}\})|\\(?=\{\{)|(.)/gsu, (_, slot, sign = '') => slot ?? encoded(sign))
-    return `${write(name)}=${isSecret(name) ? values.field(name, text) : write(text)}`
+    const sign = property(parameter, 'Argument.metadata')?.text === '' ? '' : '='
+    return `${write(name)}${sign}${isSecret(name) ? values.field(name, text) : write(text)}`
   })
   return pairs.join('&')
 }
@@ -56,6 +58,9 @@ export function bodyOf(
     if (only.type !== undefined) headers['content-type'] ??= only.type
     return { body: { file: only.file } }
   }
+  if (only === undefined && parameters.length === 0 && !isOn(sampler, 'HTTPSampler.postBodyRaw')) {
+    headers['content-type'] ??= 'application/x-www-form-urlencoded'
+  }
   const isRaw = isOn(sampler, 'HTTPSampler.postBodyRaw') || !parameters.some(nameOf)
   if (isRaw && only === undefined) {
     const nameless = parameters.filter((one) => nameOf(one) === '')
@@ -66,7 +71,9 @@ export function bodyOf(
     const plain = (text: string) => (isEncoded(parameter) && !isMultipart ? decoded(text) : text)
     const name = values.literal(plain(nameOf(parameter)))
     if (name === undefined) doubts.push('the name of a field changes during the run; here it is sent as it is written')
-    return { name: name ?? nameOf(parameter), value: values.field(nameOf(parameter), plain(textOf(parameter))) }
+    const type = values.literal(said(parameter, 'HTTPArgument.content_type'))?.trim() || 'text/plain'
+    const value = values.field(nameOf(parameter), plain(textOf(parameter)))
+    return { name: name ?? nameOf(parameter), value, ...(type !== 'text/plain' && { type }) }
   })
   if (isMultipart) {
     // It would name another boundary than the one that is sent.
@@ -95,16 +102,20 @@ const FIELD =
 
 /** Passwords become properties, and so variables of the environment. */
 export function withoutSecrets(text: string): string {
-  return text.replaceAll(FIELD, (all: string, ...groups: (string | undefined)[]) => {
+  const hidden = text.replaceAll(FIELD, (all: string, ...groups: (string | undefined)[]) => {
     const [name = '', value = ''] = groups.slice(0, 6).filter((group) => group !== undefined)
     if (!isSecret(name) || value.trim() === '' || value.includes('${')) return all
     const at = all.lastIndexOf(value)
     return `${all.slice(0, at)}\${__P(${name.replaceAll(':', '_')})}${all.slice(at + value.length)}`
   })
+  // Backslashes were no escapes before it had a function.
+  const wasPlain = piecesOf(text).every((piece) => typeof piece === 'string')
+  return wasPlain && hidden !== text ? hidden.replaceAll('\\', '\\\\') : hidden
 }
 
 function rawBody(text: string, headers: Written, { values, files }: Reading): Written {
   if (text === '') return {}
+  headers['content-type'] ??= 'text/plain; charset=UTF-8'
   const body = values.template(withoutSecrets(text))
   if (body.length > LONGEST && !body.includes('{{')) {
     const file = `body-${files.size + 1}.txt`

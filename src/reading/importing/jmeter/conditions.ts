@@ -6,9 +6,15 @@ import type { Values } from './plan/values.ts'
 const SIDE = String.raw`"[^"]*"|'[^']*'|\$\{[\w.-]+\}|-?\d+(?:\.\d+)?|true|false`
 const COMPARISON = new RegExp(String.raw`^(${SIDE})\s*(===?|!==?|<=?|>=?)\s*(${SIDE})$`)
 
-/** @returns tests that must all hold; false where it never does; undefined where it is not understood */
-export function conditionsOf(condition: string, values: Values): unknown[] | false | undefined {
-  const code = /^\$\{__(?:jexl[23]?|groovy|javaScript)\((.*?),?\)\}$/s.exec(condition.trim())?.[1] ?? condition
+/**
+ * @param isText "Interpret Condition as Variable Expression": JMeter runs no code, and compares the text with `true`
+ * @returns tests that must all hold; false where it never does; undefined where it is not understood
+ */
+export function conditionsOf(condition: string, values: Values, isText: boolean): unknown[] | false | undefined {
+  const called = /^\$\{__(?:jexl[23]?|groovy|javaScript)\((.*?),?\)\}$/s.exec(condition.trim())?.[1]
+  if (isText && called === undefined && !/^(\$\{.*\}|true)$/is.test(condition.trim())) return false
+  if (isText && called === undefined && /\}.*[=<>&].*\$\{/s.test(condition)) return undefined
+  const code = called ?? condition
   const plain = code
     .replaceAll(/vars\.get\(["']([\w.-]+)["']\)/g, (_, name) => `"\${${name}}"`)
     .replaceAll(/\.equals\(("[^"]*"|'[^']*')\)/g, ' == $1')

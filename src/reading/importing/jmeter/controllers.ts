@@ -2,20 +2,12 @@
 
 import { LIMITS } from '../../../base/limits.ts'
 import type { Written } from '../common/importer.ts'
-import { conditionsOf } from './conditions.ts'
+import { type Control, choiceAmong, controlOf, countsRounds } from './controls.ts'
 import { giveValues } from './data.ts'
-import {
-  type Element,
-  entries,
-  isController,
-  isGroup,
-  isHttp,
-  isOn,
-  isSampler,
-  refusal,
-  said,
-} from './plan/elements.ts'
-import { flowOf, type Place, weightOf } from './plan/flow.ts'
+import { stopStep } from './failures.ts'
+import { type Element, isController, isGroup, isHttp, isSampler, refusal, said } from './plan/elements.ts'
+import { endingAt } from './plan/endings.ts'
+import { flowOf, moduleOf, type Place, reachedIn } from './plan/flow.ts'
 import type { Reading } from './plan/reading.ts'
 import { stepOf, titleOf } from './samplers.ts'
 import { type Entry, waitOf } from './timing/pauses.ts'
@@ -28,10 +20,29 @@ const METHODS = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|)$/i
 export function enter(parent: Element, place: Place, reading: Reading): Place {
   const own = parent.children.filter((child) => !isSampler(child) && !isController(child) && !isGroup(child))
   for (const element of own) giveValues(element, place.times > 1, reading)
-  return { ...place, scope: [...place.scope, ...own], around: [...place.around, parent] }
+  // Later ones in a scope win; of settings side by side JMeter takes the first.
+  const isSetting = ({ kind }: Element) => /^(ConfigTestElement|\w+Manager)$/.test(kind)
+  const scope = [...place.scope, ...own.filter(isSetting).reverse(), ...own.filter((one) => !isSetting(one))]
+  return { ...place, scope, around: [...place.around, parent] }
 }
 
-export function entriesOf(element: Element, place: Place, reading: Reading): Entry[] {
+/** Samplers and controllers, one after the other. What an action may have left out is switched off. */
+export function sequenceOf(flow: readonly Element[], place: Place, reading: Reading): Entry[] {
+  const all: Entry[] = []
+  for (const [index, child] of flow.entries()) {
+    all.push(...entriesOf(child, place, reading))
+    const action = place.isOff || index === flow.length - 1 ? undefined : endingAt(child, reading.plan)
+    if (action === undefined) continue
+    const rest = sequenceOf(flow.slice(index + 1), { ...place, isOff: true }, reading)
+    if (stepsOf(rest).length === 0) return [...all, ...rest]
+    const name = reading.values.fromEnvironment(`take after line ${action.line}`, 'false')
+    reading.ledger.drop(action, `the steps that it may leave out are switched off by ${name}: write \`when\` there`)
+    return [...all, ...grouped(`after ${titleOf(action)}`, rest, { when: `{{${name}}}` }, false)]
+  }
+  return all
+}
+
+function entriesOf(element: Element, place: Place, reading: Reading): Entry[] {
   if (++reading.visits > MOST_VISITS || place.around.length > DEEPEST) {
     const message = `it has more than ${MOST_VISITS} samplers and controllers, or more than ${DEEPEST} within each other`
     throw refusal(message, 'disable some, and import the plan in parts', element.line)
@@ -52,24 +63,16 @@ export function entriesOf(element: Element, place: Place, reading: Reading): Ent
     return [{ waits }]
   }
   const written = stepOf(element, scope, place.keeps, reading)
+  stopStep(written, scope, !place.isChore, reading)
   if (place.isOff) reading.ledger.took(element, written, ['this is not sent until its group is switched on'])
   place.met.push({ scope, times: place.times })
-  return [{ waits, written }]
-}
-
-/** What a controller does to those in it. */
-interface Control {
-  readonly when?: readonly unknown[]
-  readonly repeat?: number
-  readonly keeps?: boolean
-  readonly isOff?: boolean
-  /** For those that take one of their children: when that is this one. */
-  readonly choice?: (index: number) => string
+  const own: Entry[] = [{ waits, written }]
+  return (place.asked ?? []).reduce<Entry[]>((inner, when) => grouped('and', inner, { when }, true), own)
 }
 
 function ofController(element: Element, place: Place, reading: Reading): Entry[] {
-  const { values, ledger } = reading
-  const source = element.kind === 'ModuleController' ? moduleOf(element, reading.plan) : element
+  const { values, ledger, plan } = reading
+  const source = element.kind === 'ModuleController' ? moduleOf(element, plan) : element
   if (source === undefined || place.around.includes(source)) {
     ledger.drop(element, 'what it names is not in the plan, or has this controller in it')
     return []
@@ -77,22 +80,50 @@ function ofController(element: Element, place: Place, reading: Reading): Entry[]
   if (element.kind === 'IncludeController') return []
   const [control, doubts] = values.noting((told) => controlOf(element, place, reading, told))
   if (control === undefined) {
-    ledger.drop(element, 'it never takes what is in it')
+    if (!place.isAgain) ledger.drop(element, 'it never takes what is in it')
     return []
   }
-  const { when = [], repeat = 1, keeps = place.keeps, isOff = place.isOff, choice } = control
-  const within = enter(element, { ...place, times: place.times * repeat, keeps, isOff }, reading)
+  const { repeat = 1 } = control
+  const take = (how: Control, at: Place) => controlled(element, source, how, at, reading, doubts)
+  if (place.takesOne && control.choice === undefined) {
+    doubts.push('one of these is taken at a time, by chance')
+    const count = flowOf(source).length
+    return take({ ...control, ...(count > 1 && choiceAmong(count, reading)), repeat: 1 }, place)
+  }
+  if (element.kind !== 'LoopController') return take(control, place)
+  const first = { ...place, isLaterRound: false }
+  if (repeat === 1 || !reachedIn(element, plan).some(countsRounds)) return take(control, first)
+  // No template counts rounds, so the first is written by itself.
+  return [...take({}, first), ...take({ repeat: repeat - 1 }, { ...place, isLaterRound: true, isAgain: true })]
+}
+
+/** @param source what has the samplers: the controller itself, or what it names */
+function controlled(
+  element: Element,
+  source: Element,
+  control: Control,
+  place: Place,
+  reading: Reading,
+  doubts: readonly string[],
+): Entry[] {
+  const { when = [], repeat = 1, keeps = place.keeps, isOff = place.isOff, choice, asksAgain } = control
+  const asked = [...(place.asked ?? []), ...(asksAgain ? when : [])]
+  // "Ignore sub-controller blocks".
+  const takesOne = place.takesOne || (choice !== undefined && said(element, 'InterleaveControl.style') !== '1')
+  const within = enter(element, { ...place, times: place.times * repeat, keeps, isOff, asked, takesOne }, reading)
   const isFrame = source === element || source.kind === 'TestFragmentController' || isGroup(source)
   const inside = source !== element && isFrame ? enter(source, within, reading) : within
-  let inner = (isFrame ? flowOf(source) : [source]).flatMap((child, index) => {
-    const own = entriesOf(child, inside, reading)
-    return choice === undefined ? own : grouped(titleOf(child), own, { when: choice(index) }, true)
-  })
+  const flow = isFrame ? flowOf(source) : [source]
+  let inner =
+    choice === undefined
+      ? sequenceOf(flow, inside, reading)
+      : flow.flatMap((one, at) => grouped(titleOf(one), entriesOf(one, inside, reading), { when: choice(at) }, true))
   if (!inner.some(({ written }) => written)) return inner
-  for (const test of when.slice(1).reverse()) inner = grouped('and', inner, { when: test }, true)
-  const keys = { ...(when.length > 0 && { when: when[0] }), ...(repeat > 1 && { repeat }) }
+  const outer = asksAgain ? [] : when
+  for (const test of outer.slice(1).reverse()) inner = grouped('and', inner, { when: test }, true)
+  const keys = { ...(outer.length > 0 && { when: outer[0] }), ...(repeat > 1 && { repeat }) }
   const made = grouped(titleOf(element), inner, keys, element.kind !== 'TransactionController')
-  ledger.took(element, made.find(({ written }) => written)!.written!, doubts)
+  reading.ledger.took(element, made.find(({ written }) => written)!.written!, doubts)
   return made
 }
 
@@ -108,91 +139,3 @@ function grouped(name: string, inner: Entry[], keys: Written, mayMerge: boolean)
 }
 
 export const stepsOf = (list: readonly Entry[]): Written[] => list.flatMap(({ written }) => (written ? [written] : []))
-
-/** The path begins with the names of the tree's root and of the plan. */
-function moduleOf(controller: Element, plan: Element): Element | undefined {
-  const names = entries(controller, 'ModuleController.node_path').slice(2)
-  const found = names.reduce<Element | undefined>(
-    (parent, { text }) => parent?.all.find(({ name }) => name === text.trim()),
-    plan,
-  )
-  return found === plan ? undefined : found
-}
-
-/** The part of all iterations that a Throughput Controller takes; undefined for others, and one that counts. */
-export function percentOf(element: Element, { values }: Reading): number | undefined {
-  if (element.kind !== 'ThroughputController' || said(element, 'ThroughputController.style') !== '1') return undefined
-  return values.number(said(element, 'ThroughputController.percentThroughput'), 0, 'the percentage')
-}
-
-/** Undefined where nothing in it is ever taken. */
-function controlOf(element: Element, place: Place, reading: Reading, doubts: string[]): Control | undefined {
-  const { values } = reading
-  if (place.times > 1 && /^(OnceOnly|Throughput|Random|Interleave)Control/.test(element.kind)) {
-    doubts.push('within a loop this decides for the whole iteration, not for each repetition')
-  }
-  switch (element.kind) {
-    case 'GenericController':
-    case 'RecordingController':
-    case 'TransactionController':
-    case 'ModuleController':
-      return {}
-    case 'LoopController': {
-      const loops = Math.floor(values.number(said(element, 'LoopController.loops'), 1, 'the number of loops'))
-      const room = Math.floor(LIMITS.stepsPerIteration / place.times / Math.max(1, weightOf(element, reading)))
-      const most = Math.max(1, Math.min(LIMITS.stepRepeat, room))
-      if (loops < 0 || loops > most) doubts.push(`this loop is cut to ${most} repetitions`)
-      return loops === 0 ? undefined : { repeat: loops < 0 ? most : Math.min(loops, most) }
-    }
-    case 'OnceOnlyController':
-      return values.hasUsers ? { when: ['{{iteration}} == 0'], keeps: true } : {}
-    case 'IfController': {
-      const when = conditionsOf(said(element, 'IfController.condition'), values)
-      if (when === undefined) return switchedOff(element, reading)
-      if (isOn(element, 'IfController.evaluateAll')) doubts.push('this is asked once, not before each step')
-      return when === false ? undefined : { when, keeps: values.hasUsers }
-    }
-    case 'ThroughputController':
-      return ofThroughput(element, place, reading, doubts)
-    case 'InterleaveControl':
-    case 'RandomController': {
-      if (element.kind === 'InterleaveControl') doubts.push('one of these is taken by chance, not in turns')
-      const name = values.add('choice', `{{random(1,${Math.max(1, flowOf(element).length)})}}`)
-      return { choice: (index) => `{{${name}}} == ${index + 1}`, keeps: values.hasUsers }
-    }
-    case 'RandomOrderController':
-    case 'CriticalSectionController':
-    case 'RunTime':
-      doubts.push(`this was a ${element.kind}: its steps are taken once, in this order, by each user on its own`)
-      return {}
-    default:
-      return switchedOff(element, reading)
-  }
-}
-
-function ofThroughput(element: Element, place: Place, reading: Reading, doubts: string[]): Control | undefined {
-  const { hasUsers: keeps } = reading.values
-  const percent = percentOf(element, reading)
-  if (percent !== undefined) {
-    if (percent >= 100) return {}
-    doubts.push('this share is kept by chance, not by counting')
-    const scale = Number.isInteger(percent) ? 1 : 100
-    const when = [`{{random(1,${100 * scale})}} <= ${Math.round(percent * scale)}`]
-    return percent <= 0 ? undefined : { when, keeps }
-  }
-  const count = Math.floor(reading.values.number(said(element, 'ThroughputController.maxThroughput'), 1, 'the count'))
-  if (count <= 0) return undefined
-  if (isOn(element, 'ThroughputController.perThread')) return keeps ? { when: [`{{iteration}} < ${count}`], keeps } : {}
-  if (!keeps) return { when: [`{{iteration}} < ${count}`] }
-  doubts.push(`the ${count} times are divided among the users beforehand`)
-  if (count < place.users) return { when: ['{{iteration}} == 0', `{{user}} < ${count}`], keeps }
-  return { when: [`{{iteration}} < ${Math.floor(count / place.users)}`], keeps }
-}
-
-/** Its steps are kept for who writes the rule anew, and are not taken until then: they might never have been. */
-function switchedOff(element: Element, { values, ledger }: Reading): Control {
-  const name = values.fromEnvironment(`take line ${element.line}`, 'false')
-  const way = element.kind === 'WhileController' ? '`until`, or `repeat` with `when`' : '`when`'
-  ledger.drop(element, `its rule is not carried over, and its steps are switched off by ${name}: write ${way} there`)
-  return { when: [`{{${name}}}`], isOff: true }
-}

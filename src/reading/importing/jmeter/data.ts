@@ -56,9 +56,13 @@ function giveColumns(element: Element, doubts: string[], reading: Reading): void
     doubts.push(`${base} was not found: put it beside the suite, and write \`file\` for \`path\``)
   if (found === undefined && hasHeader && named !== '')
     doubts.push('its first line has to have the names that are used')
-  if (text !== undefined && hasHeader && !keepsHeader) {
+  const start = hasHeader ? (text ?? '').indexOf('\n') + 1 : 0
+  const rows = text?.slice(start) ?? ''
+  // Without "Allow quoted data" a quote is a part of its value.
+  const keepsQuotes = !isOn(element, 'quotedData') && rows.includes('"')
+  if (text !== undefined && (keepsQuotes || (hasHeader && !keepsHeader))) {
     source.file = `${name}.csv`
-    files.set(`${name}.csv`, text.slice(text.indexOf('\n') + 1))
+    files.set(`${name}.csv`, (keepsHeader ? text.slice(0, start) : '') + (keepsQuotes ? quoted(rows, delimiter) : rows))
   }
   if (!String(source.file ?? base).endsWith('.csv')) source.format = 'csv'
   if (!keepsHeader) source.columns = columns
@@ -74,6 +78,11 @@ function giveColumns(element: Element, doubts: string[], reading: Reading): void
   ledger.took(element, data[name] as object, doubts)
   for (const [at, column] of columns.entries()) if (names[at]) values.given.set(names[at], `${name}.${column}`)
   if (names.length === 0) values.unread = name
+}
+
+function quoted(rows: string, delimiter: string): string {
+  const cellOf = (cell: string) => (cell.includes('"') ? `"${cell.replaceAll('"', '""')}"` : cell)
+  return rows.replaceAll(/[^\r\n]+/g, (row) => row.split(delimiter).map(cellOf).join(delimiter))
 }
 
 /** Tells apart data sets whose files have the same name. */

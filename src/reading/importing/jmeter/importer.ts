@@ -29,7 +29,17 @@ export const importer: Importer = {
     const plan = readPlan(file.text)
     const values = new Values(new Set(descendants(plan).flatMap(namesOf)))
     const ledger = new Ledger(context.remarks)
-    const reading: Reading = { plan, context, ledger, values, data: {}, files: new Map(), sets: [], visits: 0 }
+    const reading: Reading = {
+      plan,
+      context,
+      ledger,
+      values,
+      data: {},
+      thresholds: {},
+      files: new Map(),
+      sets: [],
+      visits: 0,
+    }
     defineVariables(reading)
 
     const groups = plan.children.filter(isGroup)
@@ -59,6 +69,7 @@ export const importer: Importer = {
       setup: filled(setup),
       scenarios,
       teardown: filled(teardown),
+      thresholds: filled(reading.thresholds),
     }
     return { suite, files: reading.files }
   },

@@ -29,10 +29,17 @@ export function requestOf(sampler: Element, scope: readonly Element[], reading: 
   const headers = headersOf(scope, http, reading)
   const given = nearest.flatMap((one) => entries(one, ...ARGUMENTS))
   const hasBody = /^(POST|PUT|PATCH)$/.test(String(http.method)) || isOn(sampler, 'HTTPSampler.postBodyRaw')
-  const mayHaveBody = !/^(GET|HEAD)$/.test(String(http.method))
-  const query = hasBody ? '' : queryOf(given, values)
+  const mayHaveBody = !/^(GET|HEAD|OPTIONS)$/.test(String(http.method))
+  const isWhole = /^https?:\/\//.test(values.literal(/^[^/]*\/{0,2}/.exec(get('path'))![0]) ?? '')
+  const isUnsent = !hasBody && (isWhole || http.method === 'HEAD')
+  // JMeter sends those of a DELETE twice.
+  const hasForm = http.method === 'DELETE' && given.length > 0
+  if (isUnsent && !hasForm && given.length > 0) {
+    doubts.push('its parameters are not sent: JMeter adds none to a whole URL, or to a HEAD')
+  }
+  const query = hasBody || isUnsent ? '' : queryOf(given, values)
   http.url = query === '' ? url : `${url}${url.includes('?') ? '&' : '?'}${query}`
-  const body = hasBody && mayHaveBody ? bodyOf(sampler, given, headers, reading, doubts) : {}
+  const body = (hasBody && mayHaveBody) || hasForm ? bodyOf(sampler, given, headers, reading, doubts) : {}
   if (hasBody && !mayHaveBody && given.some((one) => said(one, 'Argument.value').trim() !== '')) {
     doubts.push(`its body is left out: ${String(http.method)} has none here`)
   }
@@ -42,7 +49,7 @@ export function requestOf(sampler: Element, scope: readonly Element[], reading: 
   if (isOn(sampler, 'HTTPSampler.follow_redirects') || isOn(sampler, 'HTTPSampler.auto_redirects')) {
     http.redirects = REDIRECTS
   }
-  if (said(sampler, 'HTTPSampler.use_keepalive') === 'false') http.connections = 'perRequest'
+  if (!isOn(sampler, 'HTTPSampler.use_keepalive')) http.connections = 'perRequest'
   const [connect = 0, answer = 0] = ['connect', 'response'].map((key) =>
     Math.min(values.number(get(`${key}_timeout`), 0, 'a time-out'), 1_800_000),
   )
@@ -51,6 +58,9 @@ export function requestOf(sampler: Element, scope: readonly Element[], reading: 
   } else if (answer > 0) http.timeout = formatDuration(answer)
   if (nearest.some((one) => isOn(one, 'HTTPSampler.image_parser'))) {
     doubts.push('pictures, styles and scripts of the page are not fetched: add steps for those that count')
+  }
+  if (!/^(utf-?8)?$/i.test(values.literal(get('contentEncoding')) ?? '') && given.length > 0) {
+    doubts.push('this is sent in UTF-8, not in the encoding that the sampler names')
   }
   if (get('proxyHost') !== '') doubts.push('JMeter sent this through a proxy: name it in `proxy`')
   if (get('ipSource') !== '') doubts.push('the address that requests come from is not chosen here')
@@ -87,12 +97,18 @@ function originOf(text: string | undefined): string | undefined {
 /** Of managers that have the same header, the nearest wins. */
 function headersOf(scope: readonly Element[], http: Written, { values, ledger }: Reading): Written {
   const found = new Map<string, readonly [Element, string]>()
-  for (const manager of scope.filter(({ kind }) => kind === 'HeaderManager')) {
+  const managers = scope.filter(({ kind }) => kind === 'HeaderManager')
+  for (const manager of managers) {
     ledger.took(manager, http)
     for (const header of entries(manager, 'HeaderManager.headers')) {
       const name = values.literal(said(header, 'Header.name'))?.trim().toLowerCase()
       if (name === '') continue
-      if (/^:?[\w!#$%&'*+.^`|~-]+$/.test(name ?? '')) found.set(name!, [manager, said(header, 'Header.value').trim()])
+      const [by, before] = found.get(name ?? '') ?? []
+      // A header that comes again is sent again only by the nearest manager.
+      if (by === manager && manager !== managers.at(-1)) continue
+      const text =
+        (by === manager ? `${before}${name === 'cookie' ? ';' : ','} ` : '') + said(header, 'Header.value').trim()
+      if (/^:?[\w!#$%&'*+.^`|~-]+$/.test(name ?? '')) found.set(name!, [manager, text])
       else ledger.took(manager, http, ['a header is left out: its name is none, or changes during the run'])
     }
   }
@@ -107,9 +123,10 @@ function headersOf(scope: readonly Element[], http: Written, { values, ledger }:
   )
 }
 
+/** Of several managers JMeter takes the outermost, as it does of those of cookies. */
 function authOf(scope: readonly Element[], url: string, headers: Written, http: Written, reading: Reading) {
   const { values, ledger } = reading
-  const manager = scope.findLast(({ kind }) => kind === 'AuthManager')
+  const manager = scope.find(({ kind }) => kind === 'AuthManager')
   const fits = (entry: Tag) => {
     const base = values.literal(said(entry, 'Authorization.url'))?.trim()
     return base === '' || (base !== undefined && url.startsWith(URL.parse(base)?.href ?? base))

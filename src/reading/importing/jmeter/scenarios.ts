@@ -1,14 +1,16 @@
 /** Thread groups, as scenarios, and as the steps of `setup` and `teardown`. */
 
 import type { Written } from '../common/importer.ts'
-import { enter, entriesOf, percentOf, stepsOf } from './controllers.ts'
+import { enter, sequenceOf, stepsOf } from './controllers.ts'
+import { percentOf } from './controls.ts'
+import { goOn, stopGroup } from './failures.ts'
 import { type Element, entries, isOn, property, said } from './plan/elements.ts'
 import { flowOf, type Place } from './plan/flow.ts'
 import type { Reading } from './plan/reading.ts'
 import { titleOf } from './samplers.ts'
 import { type Shaped, seconds } from './timing/loads.ts'
 import { type Entry, placePauses, thinkTimeOf } from './timing/pauses.ts'
-import { pacingOf } from './timing/throughput.ts'
+import { holdRates, pacingOf } from './timing/throughput.ts'
 
 /** How often a user that has had its iterations looks whether the load is over. */
 const IDLE_MS = 100
@@ -43,15 +45,19 @@ export function scenarioOf(group: Element, shaped: Shaped, allUsers: number, rea
   if (pacing >= 1 && typeof load.iterationsPerUser === 'number' && load.iterationsPerUser * pacing > 300_000) {
     load.duration ??= seconds((load.iterationsPerUser * pacing) / 1000 + 600)
   }
-  scenario.cookies = cookiesOf(place, scenario, repeat, reading)
+  if (!hasUsers) holdRates(load, (users * 1000) / pacingOf(place, users, scenario, reading))
+  const isNew = said(group, 'ThreadGroup.same_user_on_next_iteration') === 'false'
+  if (isNew) scenario.connections = 'perIteration'
+  scenario.cookies = cookiesOf(place, scenario, repeat, isNew, reading)
   const parts = mix?.map(({ weight, name, inner }) => ({ weight, name, steps: stepsOf(inner) }))
   const tops = parts ?? stepsOf(courses[0]!)
-  goOn(group, tops, scenario, reading)
+  goOn(group, tops)
+  stopGroup(group, scenario, !hasUsers || (loops ?? load.iterationsPerUser) === 1, reading)
   return Object.assign(scenario, { [parts ? 'mix' : 'steps']: tops })
 }
 
 function courseOf(group: Element, place: Place, reading: Reading, around?: Written): Entry[] {
-  const inner = flowOf(group).flatMap((child) => entriesOf(child, place, reading))
+  const inner = sequenceOf(flowOf(group), place, reading)
   return around ? [{ waits: [], inner, written: { group: 'loop', ...around, steps: stepsOf(inner) } }] : inner
 }
 
@@ -74,23 +80,13 @@ function mixOf(group: Element, place: Place, reading: Reading) {
   })
 }
 
-/** In JMeter a thread goes on after a failure, unless its group says otherwise. */
-function goOn(group: Element, steps: readonly Written[], at: object, { ledger }: Reading): void {
-  const action = said(group, 'ThreadGroup.on_sample_error') || 'continue'
-  if (action === 'continue') {
-    const isAlone = steps.length === 1 && steps[0]!.steps === undefined && steps[0]!.repeat === undefined
-    if (!isAlone) for (const step of steps) step.continueOnError = true
-  } else if (action !== 'startnextloop') {
-    ledger.took(group, at, [
-      'a failure ends its iteration only: to stop the test, write a threshold with `abortOnFail`',
-    ])
-  }
-}
-
-function cookiesOf({ met }: Place, at: object, repeat: number, { ledger }: Reading): unknown {
-  const managers = met.map(({ scope }) => scope.findLast(({ kind }) => kind === 'CookieManager'))
+/** @param isNew whether each iteration is another user */
+function cookiesOf({ met }: Place, at: object, repeat: number, isNew: boolean, { ledger }: Reading): unknown {
+  const managers = met.map(({ scope }) => scope.find(({ kind }) => kind === 'CookieManager'))
   const used = [...new Set(managers)].filter((manager) => manager !== undefined)
-  const isCleared = used.some((manager) => isOn(manager, 'CookieManager.clearEachIteration'))
+  const isCleared = used.some((manager) =>
+    isOn(manager, 'CookieManager.controlledByThreadGroup') ? isNew : isOn(manager, 'CookieManager.clearEachIteration'),
+  )
   for (const manager of used) {
     ledger.took(manager, at, [
       ...(new Set(managers).size > 1 ? ['all steps of this scenario share their cookies'] : []),
@@ -105,18 +101,25 @@ function cookiesOf({ met }: Place, at: object, repeat: number, { ledger }: Readi
 
 /** The steps of a setUp or tearDown Thread Group. */
 export function choresOf(group: Element, reading: Reading): Written[] {
-  const place = begin(group, 1, false, reading)
+  const counts = [
+    said(group, 'ThreadGroup.num_threads'),
+    said(property(group, 'ThreadGroup.main_controller'), 'LoopController.loops'),
+  ].map((one) => reading.values.literal(one)?.trim())
+  if (counts.includes('0')) {
+    reading.ledger.drop(group, 'it has no threads, or no loops')
+    return []
+  }
+  const place = { ...begin(group, 1, false, reading), isChore: true }
   const course = courseOf(group, place, reading)
   const steps = stepsOf(course)
   const [first] = steps
   if (first === undefined) return []
-  const loops = said(property(group, 'ThreadGroup.main_controller'), 'LoopController.loops')
-  const isOnce = [said(group, 'ThreadGroup.num_threads'), loops].every((one) => reading.values.literal(one) === '1')
+  const isOnce = counts.every((one) => one === '1')
   reading.ledger.took(group, first, isOnce ? [] : ['these steps are taken once, not by several threads or in loops'])
   for (const { element } of placePauses(course, first, reading)) {
     reading.ledger.took(element, first, ['there is no pause before the first of these steps, nor after the last'])
   }
-  cookiesOf(place, first, 1, reading)
-  goOn(group, steps, first, reading)
+  cookiesOf(place, first, 1, false, reading)
+  goOn(group, steps)
   return steps
 }

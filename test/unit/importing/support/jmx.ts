@@ -52,7 +52,12 @@ const prefixed = (prefix: string, properties: Properties): Properties =>
 export const parameters = (given: Properties): string => within('HTTPsampler.Arguments', { all: pairs(given) })
 
 export const sampler = (name: string, properties: Properties = {}, ...children: string[]): string =>
-  element('HTTPSamplerProxy', name, prefixed('HTTPSampler', { path: `/${name}`, ...properties }), ...children)
+  element(
+    'HTTPSamplerProxy',
+    name,
+    prefixed('HTTPSampler', { path: `/${name}`, use_keepalive: true, ...properties }),
+    ...children,
+  )
 
 export const defaults = (properties: Properties): string =>
   element('ConfigTestElement', 'defaults', prefixed('HTTPSampler', properties))

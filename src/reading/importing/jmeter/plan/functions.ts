@@ -7,23 +7,24 @@ export interface Call {
 
 export type Piece = string | { readonly variable: string } | Call
 
+/** A backslash escapes `$`, `,` and itself, but only in a text that has a variable or a function. */
 export function piecesOf(text: string): Piece[] {
   const pieces: Piece[] = []
+  const unescaped = (part: string) => part.replaceAll(/\\([$,\\])/g, '$1')
+  const start = /\\.|\$\{/gs
   let from = 0
-  for (let at = text.indexOf('${'); at >= 0; at = text.indexOf('${', from)) {
-    if (text[at - 1] === '\\') {
-      pieces.push(`${text.slice(from, at - 1)}\${`)
-      from = at + 2
-      continue
-    }
-    const end = closing(text, at + 2)
+  for (let found = start.exec(text); found !== null; found = start.exec(text)) {
+    if (found[0] !== '${') continue
+    const end = closing(text, found.index + 2)
     if (end < 0) break
-    const inner = text.slice(at + 2, end)
+    const inner = text.slice(found.index + 2, end)
     const [, name, given] = /^__(\w+)(?:\((.*)\))?\s*$/s.exec(inner) ?? []
-    pieces.push(text.slice(from, at), name ? { function: name, arguments: split(given ?? '') } : { variable: inner })
+    const named = name ? { function: name, arguments: split(given ?? '') } : { variable: inner }
+    pieces.push(unescaped(text.slice(from, found.index)), named)
     from = end + 1
+    start.lastIndex = from
   }
-  return [...pieces, text.slice(from)].filter((piece) => piece !== '')
+  return [...pieces, from === 0 ? text : unescaped(text.slice(from))].filter((piece) => piece !== '')
 }
 
 function closing(text: string, from: number): number {

@@ -12,6 +12,7 @@ export interface Reading {
   readonly values: Values
   /** What the suite gets beside its scenarios. */
   readonly data: Written
+  readonly thresholds: Written
   readonly files: Map<string, string>
   /** CSV data sets, in the order in which they were met. */
   readonly sets: Element[]

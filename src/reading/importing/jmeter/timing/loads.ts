@@ -4,6 +4,7 @@ import { LIMITS } from '../../../../base/limits.ts'
 import { formatDuration } from '../../../../suite/notation/units.ts'
 import type { Written } from '../../common/importer.ts'
 import { descendants, type Element, entries, isOn, property, said } from '../plan/elements.ts'
+import { endsThreads } from '../plan/endings.ts'
 import { weightOf } from '../plan/flow.ts'
 import type { Reading } from '../plan/reading.ts'
 
@@ -25,13 +26,22 @@ export const seconds = (count: number): string => formatDuration(Math.min(Math.r
 
 /** Undefined where it has no threads. */
 export function loadOf(group: Element, reading: Reading, doubts: string[]): Shaped | undefined {
+  const isOnce = endsThreads(group, reading.plan)
+  if (isOnce) doubts.push('each thread has one iteration, since an action could stop it')
+  const shaped = shapeOf(group, isOnce, reading, doubts)
+  const { load = {} } = shaped ?? {}
+  const goesOn = !['iterations', 'iterationsPerUser', 'startRate'].some((key) => key in load)
+  return shaped && isOnce && goesOn ? { ...shaped, loops: 1 } : shaped
+}
+
+function shapeOf(group: Element, isOnce: boolean, reading: Reading, doubts: string[]): Shaped | undefined {
   const get: Get = (key, otherwise = 0) =>
     Math.max(0, reading.values.number(said(group, key), otherwise, key.replace('ThreadGroup.', '')))
   switch (group.kind) {
     case 'ThreadGroup':
     case 'SetupThreadGroup':
     case 'PostThreadGroup':
-      return ofThreads(group, get, reading, doubts)
+      return ofThreads(group, get, isOnce, reading, doubts)
     case 'SteppingThreadGroup':
       return ofUsers(stepping(get), doubts)
     case 'UltimateThreadGroup':
@@ -45,13 +55,16 @@ export function loadOf(group: Element, reading: Reading, doubts: string[]): Shap
   }
 }
 
-function ofThreads(group: Element, get: Get, reading: Reading, doubts: string[]): Shaped | undefined {
+function ofThreads(group: Element, get: Get, isOnce: boolean, reading: Reading, doubts: string[]): Shaped | undefined {
   const users = Math.min(Math.floor(get('ThreadGroup.num_threads', 1)), LIMITS.users)
   const written = said(property(group, 'ThreadGroup.main_controller'), 'LoopController.loops')
-  const loops = Math.floor(reading.values.number(written, 1, 'the number of loops'))
-  if (users === 0 || loops === 0) return undefined
+  const asked = Math.floor(reading.values.number(written, 1, 'the number of loops'))
+  if (users === 0 || asked === 0) return undefined
   const isTimed = isOn(group, 'ThreadGroup.scheduler')
   const [length, delay] = isTimed ? [get('ThreadGroup.duration'), get('ThreadGroup.delay')] : [0, 0]
+  const hasNoEnd = isTimed && length === 0 && asked < 0
+  if (hasNoEnd) doubts.push('its scheduler has no duration, so each thread has one iteration: write the duration here')
+  const loops = isOnce || hasNoEnd ? 1 : asked
   const ramp = users > 1 ? get('ThreadGroup.ramp_time') : 0
   const ramped = (total: number) => {
     const climb: Stage = ramp > total ? [total, Math.ceil((users * total) / ramp)] : [ramp, users]
@@ -81,6 +94,8 @@ function ofThreads(group: Element, get: Get, reading: Reading, doubts: string[])
   }
   if (ramp <= 1 && delay === 0) {
     doubts.push('the users begin at once, not within a second')
+    // As much earlier as they begin on average.
+    if (length > ramp) load.duration = seconds(length - ramp / 2)
     return atOnce()
   }
   doubts.push(
@@ -169,7 +184,7 @@ function ultimate(group: Element, reading: Reading): Stage[] {
 }
 
 function ofLevel(group: Element, get: Get, doubts: string[]): Shaped | undefined {
-  const unit = said(group, 'Unit') === 'S' ? 1 : 60
+  const unit = said(group, 'Unit') === 'M' ? 60 : 1
   const [level, ramp, hold] = [get('TargetLevel', 1), get('RampUp') * unit, get('Hold') * unit]
   const steps = ramp > 0 ? Math.min(Math.floor(get('Steps')), LIMITS.stages / 4) : 0
   const stairs = Array.from({ length: steps }, (_, index) => (level * (index + 1)) / steps).flatMap((one): Stage[] => [
@@ -185,13 +200,27 @@ function ofLevel(group: Element, get: Get, doubts: string[]): Shaped | undefined
     return { ...shaped, loops: limit }
   }
   const most = Math.floor(get('ArrivalsLimit'))
-  if (most > 0) doubts.push(`the load ends with its time, not after ${most} arrivals`)
   const users = Math.floor(get('ConcurrencyLimit'))
-  const load = ofRates(stages, unit === 1 ? 's' : 'm', doubts)
+  const load = ofRates(most > 0 ? upTo(most * unit, stages) : stages, unit === 1 ? 's' : 'm', doubts)
   return load && { load: { ...load, ...(users > 0 && { maxInFlight: users }) }, users: users || 1 }
 }
 
-export function ofRates(given: readonly Stage[], unit: 's' | 'm', doubts: string[]): Written | undefined {
+/** The stages until the area below them is so large. */
+function upTo(area: number, stages: readonly Stage[]): Stage[] {
+  let [left, from] = [area, 0]
+  for (const [index, [length, to]] of stages.entries()) {
+    const own = (length * (from + to)) / 2
+    if (own >= left) {
+      const level = Math.sqrt(from ** 2 + (2 * left * (to - from)) / length)
+      return [...stages.slice(0, index), [Math.floor((2000 * left) / (from + level)) / 1000, level]]
+    }
+    left -= own
+    from = to
+  }
+  return [...stages]
+}
+
+function ofRates(given: readonly Stage[], unit: 's' | 'm', doubts: string[]): Written | undefined {
   const stages = tidy(given, doubts).map(([length, level]) => ({
     duration: seconds(length),
     rate: `${Math.floor(Math.min(level, LIMITS.rate) * 1000) / 1000}/${unit}`,

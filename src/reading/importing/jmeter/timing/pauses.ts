@@ -29,6 +29,9 @@ interface Way {
 }
 
 export function waitOf(element: Element, { values }: Reading): Wait[] {
+  if (/^(JSR223|BeanShell|BSF)Timer$/.test(element.kind)) {
+    return [{ element, ms: 1000, range: 0, deviation: 0, doubts: ['code gave this pause: a second is taken'] }]
+  }
   const isAction = element.kind === 'TestAction'
   if (!isAction && !/^(Constant|(Uniform|Gaussian|Poisson)Random)Timer$/.test(element.kind)) return []
   const [wait, doubts] = values.noting((told) => {

@@ -1,5 +1,6 @@
 /** Timers that keep samplers to a throughput, as the `pacing` of users. */
 
+import type { Written } from '../../common/importer.ts'
 import { type Element, said } from '../plan/elements.ts'
 import type { Place } from '../plan/flow.ts'
 import type { Reading } from '../plan/reading.ts'
@@ -23,6 +24,15 @@ export function pacingOf({ met, users }: Place, allUsers: number, at: object, re
     return pacing
   })
   return Math.max(0, ...pacings)
+}
+
+/** Arrivals have no pacing: their rates are cut to what the timers let through. */
+export function holdRates(load: Written, perSecond: number): void {
+  for (const stage of (load.stages ?? []) as Written[]) {
+    const [level, unit] = String(stage.rate).split('/')
+    const most = Math.floor(perSecond * (unit === 'm' ? 60 : 1) * 1000) / 1000
+    stage.rate = `${Math.min(Number(level), most)}/${unit}`
+  }
 }
 
 function throughputOf(
