@@ -183,6 +183,26 @@ describe("Artillery's scripts", () => {
     assert.deepEqual([suite.target, suite.env, steps[0].http.json, changed], [TARGET, undefined, undefined, 1])
   })
 
+  it('send lists and ask for compression as Artillery does', () => {
+    const get = { url: '/', headers: { 'x-a': ['1', '2'] }, qs: { id: '{{ ids }}' } }
+    const { steps } = of([[{ get }], { get: { url: '/', gzip: false } }], { variables: { ids: [[1, 2]] } })
+    assert.deepEqual([steps[0].http.url, steps[1].http.headers], ['/?id=1&id=2', undefined])
+    assert.deepEqual(steps[0].http.headers, { 'x-a': '1, 2', 'accept-encoding': 'gzip, deflate, br' })
+  })
+
+  it('take no loop that had no round', () => {
+    const loops = [{ over: 'ids' }, { count: '5-5' }, { over: [] }].map((how) => ({ loop: [GET], ...how }))
+    const { steps, leftOut } = of([...loops, GET], { variables: { ids: [1, 2] } })
+    assert.deepEqual([steps.length, leftOut.length], [1, 3])
+  })
+
+  it('lay a further config over that of the script, and expect 200 where the plugin does', () => {
+    const config = { phases: [{ arrivalRate: 1 }], plugins: { expect: { expectDefault200: true } } }
+    const others = [foreignFile('config.json', JSON.stringify({ config }))]
+    const { load, steps } = of([GET, { get: { url: '/', expect: { statusCode: 201 } } }], {}, { others })
+    assert.deepEqual([load.rate, steps[0].expect, steps[1].expect], ['1/s', { status: 200 }, { status: 201 }])
+  })
+
   it('are not taken for suites', () => {
     assert.equal(importer.recognises(foreignFile('', 'target: http://a\nscenarios: [{ name: a, http: / }]')), false)
   })

@@ -16,6 +16,8 @@ export interface Reading {
   readonly strictCapture: boolean
   /** Whether the plugin is there, without which Artillery does not look at `expect`. */
   readonly expects: boolean
+  /** Whether a request without `expect` has to be answered with 200. */
+  readonly expects200: boolean
 }
 
 /** Artillery's library is lenient: no `$`, `.[0]`, and names with dashes. */
@@ -37,6 +39,8 @@ const isPattern = (pattern: string): boolean => !pattern.includes('{{') && parse
 function sourceOf(spec: Fields, doubts: string[]): { from: string; random?: true } | undefined {
   if (spec.json !== undefined) {
     const path = jsonPathOf(spec.json)
+    if (spec.multiple === false && /[*?:,]|\.\./.test(path ?? ''))
+      doubts.push('this takes one of those that are found, not their list')
     // Of several that are found, Artillery takes any.
     return path === undefined ? undefined : { from: `json:${path}`, ...(/[*?:,]|\.\./.test(path) && { random: true }) }
   }
@@ -175,7 +179,9 @@ export function addChecks(step: Written, request: Fields, place: string, reading
     if (add(`match[${index}]`, [], (templates) => matchOf(spec, templates))) ends ||= spec.strict !== false
   }
   const doubts = reading.expects ? [] : ['Artillery did not check this, without its plugin expect']
-  for (const [index, one] of listOf(request.expect).entries()) {
+  const own = listOf(request.expect)
+  const isUsual = reading.expects200 && own.length === 0 && 'http' in step
+  for (const [index, one] of (isUsual ? [{ statusCode: 200 }] : own).entries()) {
     const entries = Object.entries(mapOf(one))
     if (entries.length === 0) add(`expect[${index}]`, [], () => undefined)
     for (const [kind, value] of entries) {

@@ -24,7 +24,7 @@ import { literalValue, type Value, Values } from './values.ts'
 
 const CONFIG_KEYS = [
   ...['target', 'phases', 'environments', 'variables', 'payload', 'defaults', 'http', 'ws', 'tls', 'timeout'],
-  ...['ensure', 'plugins', 'processor'],
+  ...['ensure', 'plugins', 'processor', 'engine'],
 ]
 /** Reports have the figures of each step anyway. */
 const PLUGINS = ['expect', 'ensure', 'metrics-by-endpoint']
@@ -113,9 +113,9 @@ function hasCircle(data: unknown): boolean {
   }
 }
 
-/** That of the script over those of further files, as `--config` gives them, and the environment over both. */
+/** Those of further files over that of the script, as `--config` lays them, and the environment over all. */
 function configOf(script: Fields, { others, environment, remarks }: ImportContext): Fields {
-  const configs = [...others.map(({ data }) => mapOf(data).config), script.config].map(mapOf)
+  const configs = [script.config, ...others.map(({ data }) => mapOf(data).config)].map(mapOf)
   const config = mapOf(configs.reduce(merged, {}))
   const environments = mapOf(config.environments)
   const names = Object.keys(environments)
@@ -185,6 +185,7 @@ function readingOf(config: Fields, basePath: string, values: Values, context: Im
     strictCapture: defaults.strictCapture !== false,
     jitter: mapOf(defaults.think).jitter,
     expects: 'expect' in plugins,
+    expects200: textOf(mapOf(plugins.expect).expectDefault200) === 'true',
     expectsEnd: mapOf(plugins.expect).reportFailuresAsErrors === true,
     budget: { left: MOST_ENTRIES },
   }
@@ -214,7 +215,7 @@ function partsOf(script: Fields, config: Fields, reading: FlowReading): { parts:
     const scenario = mapOf(one)
     const place = `scenarios[${index}]`
     const weight = numberOf(scenario.weight) ?? 1
-    const engine = textOf(scenario.engine ?? (isSocket ? 'ws' : 'http'))
+    const engine = textOf(scenario.engine ?? config.engine ?? (isSocket ? 'ws' : 'http'))
     if (weight === 0 || (engine !== 'http' && engine !== 'ws')) {
       remarks.leftOut(
         place,
@@ -222,6 +223,9 @@ function partsOf(script: Fields, config: Fields, reading: FlowReading): { parts:
       )
       lost += weight
       return []
+    }
+    if (scenario.weight !== undefined && numberOf(scenario.weight) === undefined) {
+      remarks.leftOut(`${place}.weight`, 'is no literal number: 1 is taken')
     }
     tellOthers(remarks, scenario, ['name', 'weight', 'engine', 'flow'], place)
     const socket = engine === 'ws' ? { ...mapOf(config.ws), target: config.target } : undefined

@@ -36,9 +36,10 @@ export function stepsOf(flow: unknown, place: string, reading: FlowReading): Wri
   return steps
 }
 
+/** A list among the entries, as an alias of YAML gives one, stands for its own. */
 function addFlow(steps: Written[], flow: unknown, place: string, reading: FlowReading): void {
   const { remarks, socket } = reading
-  for (const [index, one] of listOf(flow).entries()) {
+  for (const [index, one] of listOf(flow).flat().entries()) {
     if (reading.budget.left-- <= 0) {
       const hint = `a scenario has at most ${LIMITS.steps} steps: shorten the flow, or take what loops go over from data`
       throw new VajraError('SUITE_INVALID', `the script has too many steps, at ${place}`, { hint })
@@ -131,8 +132,16 @@ function addLoop(steps: Written[], entry: Fields, place: string, reading: FlowRe
   const element = textOf(entry.loopElement ?? '$loopElement')
   const over = typeof entry.over === 'string' ? scope.get(entry.over)?.literal : entry.over
   const [, start = '0', end] = /^(?:(\d+)-)?(\d+)$/.exec(textOf(entry.count)) ?? []
-  const counted = entry.over === undefined && end !== undefined ? Number(end) - Number(start) : undefined
-  const times = entry.whileTrue !== undefined ? undefined : Array.isArray(over) ? over.length : counted || undefined
+  // A count of 0 is none, and so no end.
+  const counted =
+    entry.over === undefined && end !== undefined && entry.count !== 0 ? Number(end) - Number(start) : undefined
+  if (typeof entry.over === 'string' && scope.get(entry.over)?.isNoList) {
+    return remarks.leftOut(
+      place,
+      'a loop over what is no list has no round; of a list in `variables` a user has one item',
+    )
+  }
+  const times = entry.whileTrue !== undefined ? undefined : Array.isArray(over) ? over.length : counted
   const round = (into: Written[], at: number) => {
     const inner = new Map(scope)
     inner.set(counter, literalValue(Number(start) + at))
@@ -146,6 +155,7 @@ function addLoop(steps: Written[], entry: Fields, place: string, reading: FlowRe
     })
     for (const [name, value] of inner) if (name !== counter && name !== element) scope.set(name, value)
   }
+  if (times !== undefined && times <= 0) return remarks.leftOut(place, 'a loop without a round')
   const body = textOf(entry.loop)
   const differs = body.includes(counter) || body.includes(element)
   if (times !== undefined && differs && times * listOf(entry.loop).length <= LIMITS.steps / 2) {
@@ -153,7 +163,6 @@ function addLoop(steps: Written[], entry: Fields, place: string, reading: FlowRe
     remarks.carried()
     return
   }
-  if (times !== undefined && times <= 0) return remarks.leftOut(place, 'a loop without a round')
   const inner: Written[] = []
   round(inner, 0)
   if (inner.length === 0) return remarks.leftOut(place, 'a loop in which nothing is left')

@@ -57,14 +57,14 @@ function urlOf(request: Fields, { basePath }: Defaults, templates: Templates): s
       .text(value)
       .replace(/(\{\{[^{}]*\}\})|[^{]+|\{/g, (all, slot) => slot ?? encodeURIComponent(all.toWellFormed()))
   const pairs = Object.entries(request.qs).flatMap(([name, value]) =>
-    listOf(value ?? '').map((one) => `${encoded(name)}=${encoded(one)}`),
+    listOf(templates.whole(value) ?? '').map((one) => `${encoded(name)}=${encoded(one)}`),
   )
   return pairs.length === 0 ? url : `${url}?${pairs.join('&')}`
 }
 
 /** Credentials of the environment are references, which each node looks up itself. */
 export function headerOf(name: string, value: unknown, templates: Templates): string {
-  const text = templates.text(value)
+  const text = (Array.isArray(value) ? value : [value]).map((one) => templates.text(one)).join(', ')
   return isCredentialHeader(name) ? text.replace(/^(\w+ )?\{\{env\.(\w+)\}\}$/, '$1env:$2') : text
 }
 
@@ -76,7 +76,7 @@ function headersOf(request: Fields, defaults: Defaults, templates: Templates): W
     headers.cookie = cookies.map(([name, value]) => `${name}=${textOf(value)}`).join('; ')
     templates.doubts.push('these cookies go with this request alone, and in place of those that answers have set')
   }
-  if (request.gzip === true) headers['accept-encoding'] ??= 'gzip, deflate, br'
+  if (request.gzip !== false) headers['accept-encoding'] ??= 'gzip, deflate, br'
   return mapValues(headers, (value, name) => headerOf(name, value, templates))
 }
 

@@ -50,6 +50,13 @@ export class Templates {
     return this.#joined(parts, only.kind === 'json' ? 'json' : 'text')
   }
 
+  /** The list or map that a template alone stands for; else what is written. */
+  whole(written: unknown): unknown {
+    const name = /^\{\{([^{}]+)\}\}$/.exec(textOf(written))?.[1]
+    const literal = name === undefined ? undefined : this.named(name.trim())?.literal
+    return typeof literal === 'object' ? literal : written
+  }
+
   /** What a name stands for; undefined where the script does not say. */
   named(name: string): Value | undefined {
     const [, head = '', path = ''] = /^([^.[]*)(.*)$/s.exec(name) ?? []

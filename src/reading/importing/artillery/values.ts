@@ -13,6 +13,7 @@ export interface Value {
   readonly kind?: 'text' | 'json' | 'unknown'
   /** Whether it is several parts of a URL, and so is not to be encoded. */
   readonly isPath?: boolean
+  readonly isNoList?: boolean
   readonly doubt?: string
   /** A part of it, as `.id` or `[0]`. */
   readonly part?: (path: string) => Value | undefined
@@ -34,10 +35,14 @@ export function literalValue(literal: unknown): Value {
   }
 }
 
-function traitsOf(values: readonly unknown[]): Pick<Value, 'kind' | 'isPath'> {
+function traitsOf(values: readonly unknown[]): Pick<Value, 'kind' | 'isPath' | 'isNoList'> {
   const texts = values.filter((one) => typeof one === 'string')
   const kind = texts.length === values.length ? 'text' : texts.length === 0 ? 'json' : 'unknown'
-  return { kind, isPath: texts.some((one) => /[/?&=%]/.test(one)) && !texts.some((one) => /[^!-~]/.test(one)) }
+  return {
+    kind,
+    isNoList: !values.some(Array.isArray),
+    isPath: texts.some((one) => /[/?&=%]/.test(one)) && !texts.some((one) => /[^!-~]/.test(one)),
+  }
 }
 
 export class Values {
