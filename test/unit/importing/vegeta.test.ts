@@ -15,7 +15,7 @@ describe("Vegeta's targets", () => {
     const { suite, whole, changed } = imported('targets.txt', TEXT, { beside })
     const [{ load, mix, cookies }] = suite.scenarios
     assert.deepEqual([suite.target, load, cookies, whole, changed], [SHOP, { users: 1, iterations: 2 }, false, 2, 0])
-    assert.deepEqual(mix[0].http.headers, { 'X-Id': '1, \\{{2}}' })
+    assert.deepEqual(mix[0].http.headers, { 'X-Id': '1, \\{{2}}', 'Accept-Encoding': 'gzip' })
     assert.deepEqual([mix[1].weight, mix[1].http.body, mix[1].http.redirects], [1, { file: 'b.csv' }, 10])
   })
 
@@ -34,6 +34,13 @@ describe("Vegeta's targets", () => {
     const { url, body } = suite.scenarios[0].http
     assert.deepEqual([url, body, whole], ['/{{raw:targets.path}}', '{{targets.body}}', 150])
     assert.equal(String(files.get(suite.data.targets.file)).split('\n')[149], '{"path":"items/149?a=b","body":"n=149"}')
+  })
+
+  it("are sent as Go's client sends them", () => {
+    const text = 'GET https://shop.test/a b/é?q=1#top\nHEAD http://shop.test/\nGET http://shop.test/\nRange: bytes=1-2'
+    const [first, head, range] = imported('targets.txt', text).suite.scenarios[0].mix
+    assert.deepEqual([first.http.url, first.http.version], ['https://shop.test/a%20b/%C3%A9?q=1', 'auto'])
+    assert.deepEqual([head.http.headers, range.http.headers], [undefined, { Range: 'bytes=1-2' }])
   })
 
   it('lose the body of a GET, and tell of it', () => {

@@ -21,7 +21,8 @@ export interface Target {
 
 export type Mistake = Required<Pick<Problem, 'line' | 'message' | 'hint'>>
 
-const REQUEST = /^(?:([A-Za-z]+)\s+)?([a-z][a-z\d+.-]*:\/\/\S+)$/i
+/** Go takes blanks in a path. */
+const REQUEST = /^(?:([A-Za-z]+)\s+)?([a-z][a-z\d+.-]*:\/\/(?:[^\s/?]*\/[^?]*(?:\?\S*)?|\S+))$/i
 const TEXT_HINT = 'write "GET http://…", below it "Name: value" and "@body.json"'
 const JSON_HINT = 'write { "method": "POST", "url": "http://…", "header": { "Name": ["value"] }, "body": "BASE64" }'
 

@@ -20,7 +20,7 @@ export const importer: Importer = {
   title: 'Vegeta targets',
   recognises({ text }) {
     const first = /^[ \t\uFEFF]*([^#\s].*)$/m.exec(text)?.[1]?.trim() ?? ''
-    return /^([A-Z]+\s+)?https?:\/\/\S+$|^\{/.test(first) && parseTargets(first).targets.length === 1
+    return /^([A-Z]+\s+)?https?:\/\/\S|^\{/.test(first) && parseTargets(first).targets.length === 1
   },
   read,
 }
@@ -48,12 +48,25 @@ function read(file: ForeignFile, context: ImportContext): Draft {
 
 function targetsOf({ name, text }: ForeignFile): readonly Target[] {
   const { targets, mistakes } = parseTargets(text)
-  if (targets.length > 0 && mistakes.length === 0) return targets
+  if (targets.length > 0 && mistakes.length === 0) return targets.map(asSent)
   const what = mistakes.length > 0 ? 'has lines that are no targets of Vegeta' : 'has no targets'
   throw new VajraError('SUITE_INVALID', `${name || 'the input'} ${what}`, {
     hint: 'write a line "GET http://…" for each',
     problems: mistakes.slice(0, MOST_TOLD).map((mistake) => ({ path: '', column: 1, ...mistake })),
   })
+}
+
+/** Go's client encodes what a URL cannot have, sends no fragment, and asks for gzip by itself. */
+function asSent(target: Target): Target {
+  const url = target.url
+    .replace(/#.*/s, '')
+    .replace(
+      /^(\w+:\/\/[^/?]*)(.*)$/s,
+      (_, origin: string, rest: string) =>
+        origin + rest.replace(/[^!-~]+/g, (signs) => encodeURIComponent(signs.toWellFormed())),
+    )
+  const isSaid = target.method === 'HEAD' || target.headers.some(([name]) => /^(accept-encoding|range)$/i.test(name))
+  return { ...target, url, headers: isSaid ? target.headers : [...target.headers, ['Accept-Encoding', 'gzip']] }
 }
 
 /** @param count how many targets it stands for */
@@ -77,6 +90,7 @@ function httpOf(target: Target, context: ImportContext, files: Files, count = 1)
     doubt ??= "Vegeta sent no content-type; here the file's ending gives one"
   }
   http.redirects = REDIRECTS
+  if (/^https:/i.test(url)) http.version = 'auto'
   if (doubt !== undefined) context.remarks.look(http, doubt, 'body')
   context.remarks.carried(doubt === undefined ? count : count - 1)
   return http
