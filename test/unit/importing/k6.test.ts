@@ -36,7 +36,7 @@ export default function () {
   group('buy', () => {
     const { cart, token } = login.json()
     const count = Math.floor(Math.random() * 5) + 1
-    const body = JSON.stringify({ cart: cart.id, count, note: '{{as it is}}' })
+    const body = JSON.stringify({ cart: 'c' + cart.id, count, note: '{{as it is}}' })
     http.put(\`\${BASE}/carts/\${cart.id}\`, body, asJson({ Authorization: \`Bearer \${token}\` }))
   })
   sleep(1)
@@ -59,7 +59,7 @@ describe('importing tests of k6', () => {
     ])
     const { url, json, headers } = steps[1].steps[0].http
     assert.match(url, /\/carts\/\{\{raw:id}}$/)
-    assert.deepEqual(json, { cart: '{{json:id}}', count: '{{json:number}}', note: '\\{{as it is}}' })
+    assert.deepEqual(json, { cart: 'c{{id}}', count: '{{json:number}}', note: '\\{{as it is}}' })
     assert.deepEqual(headers, { authorization: 'Bearer {{token}}' })
     assert.deepEqual(suite.thresholds, {
       'http_req_duration{step:log in}': ['p(95)<500ms'],
@@ -154,11 +154,46 @@ describe('importing tests of k6', () => {
 
   it('takes one iteration where the load is capped or cannot be known', () => {
     const options = "export const options = { vus: 50, duration: '1m'"
-    for (const rest of [', rps: 1 }', ', stages: plan() }', ' }\nif (__ENV.CI) options.vus = 1']) {
+    for (const rest of [
+      ', rps: 1 }',
+      ", executionSegment: '0:1/2' }",
+      ', stages: plan() }',
+      ' }\nif (__ENV.CI) options.vus = 1',
+    ]) {
       const { suite, leftOut } = of(`${options}${rest}\n${GET}`)
       assert.deepEqual(suite.scenarios[0].load, { users: 1, iterations: 1 })
       assert.equal(leftOut.length, 1)
     }
+  })
+
+  it('holds a rate to what the users of k6 could begin', () => {
+    const rateOf = (preAllocatedVUs: number, end: string, more = '') => {
+      const one = { executor: 'constant-arrival-rate', rate: 100, duration: '1m', preAllocatedVUs }
+      const options = `export const options = { ${more} scenarios: ${JSON.stringify({ one })} }`
+      return of(`${options}\n${GET.replace(' }', `; ${end} }`)}`).suite.scenarios[0].load.rate
+    }
+    assert.deepEqual([rateOf(10, 'sleep(2)'), rateOf(200, 'sleep(2)'), rateOf(10, '')], ['5/s', '100/s', '100/s'])
+    assert.equal(rateOf(10, '', "minIterationDuration: '1s',"), '10/s')
+  })
+
+  it('leaves values to a script whose type no template knows', () => {
+    const post = (body: string) =>
+      of(`export default () => { const r = http.get('http://shop.test/'); http.post('http://shop.test/', ${body}) }`)
+    const bodies = [
+      "JSON.stringify({ a: r.json('a') })",
+      'JSON.stringify([Number(__ENV.N)])',
+      "'' + (Number(__ENV.N) + 1)",
+    ]
+    for (const body of bodies) assert.ok(post(body).suite.scenarios[0].script, body)
+    assert.deepEqual(post("{ a: r.json('a'), b: null }").suite.scenarios[0].steps[1].http.form, {
+      a: '{{a}}',
+      b: '<nil>',
+    })
+  })
+
+  it('calls no setup that the options switch off', () => {
+    const setup = "export function setup() { http.post('http://shop.test/') }"
+    assert.equal(of(`export const options = { noSetup: true }\n${setup}\n${GET}`).suite.setup, undefined)
   })
 
   it('awaits through helpers, methods, lists and files of the author', () => {

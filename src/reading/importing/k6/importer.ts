@@ -3,10 +3,11 @@
 import { LIMITS } from '../../../base/limits.ts'
 import type { Draft, Importer, Written } from '../common/importer.ts'
 import { Remarks } from '../common/remarks.ts'
-import { durationOf } from './code/names.ts'
+import { durationOf, millisecondsOf } from './code/names.ts'
 import { Reader } from './code/reader.ts'
 import { readSources, refusal, type Source } from './code/syntax.ts'
 import { type Fields, isSimple, NotPlain, notPlain, settled } from './code/values.ts'
+import { holdToUsers } from './options/busy-users.ts'
 import { type Planned, readPlans } from './options/loads.ts'
 import { readSettings, type Settings } from './options/settings.ts'
 import { withStarts } from './options/starts.ts'
@@ -18,7 +19,7 @@ import { Slots } from './steps/slots.ts'
 const IMPORTS_K6 = /^(import\b.{0,300}|\} ?)from ?['"]k6(\/[\w/-]+)?['"]|^export (const|let) options\b/m
 const CHORES = ['setup', 'teardown']
 const DIFFERENCES =
-  'unlike in k6, a check that does not hold fails its request, a request has 30s unless it says otherwise, and redirects lead only to hosts that the suite names'
+  'unlike in k6, a check that does not hold fails its request, a request has 30s unless it says otherwise and goes by HTTP/1.1, and redirects lead only to hosts that the suite names'
 
 interface Test {
   readonly sources: readonly Source[]
@@ -43,10 +44,11 @@ export const importer: Importer = {
     const { remarks } = context
     const sources = readSources(file, context)
     const reader = new Reader()
-    const exported = reader.exportsOf(sources[0]!)
+    const exported = new Map(reader.exportsOf(sources[0]!))
     const given = exported.get('options')
     const options: Fields = given instanceof Map ? given : new Map()
     const settings = readSettings(options, remarks)
+    for (const name of settings.skipped) exported.delete(name)
     const { plans, mode, delays } = withStarts(callable(readPlans(given, remarks), exported, sources[0]!), remarks)
     if (exported.has('handleSummary')) remarks.leftOut('handleSummary', 'reports are written by -o, as -o html=FILE')
     const work = workOf({ sources, reader, exported, settings, plans }, remarks)
@@ -54,7 +56,7 @@ export const importer: Importer = {
       const tags = { ...settings.tags, ...plan.tags }
       if (reader.doubt)
         remarks.comment(plan.load, `the code at ${reader.doubt.place} was not followed: it may change this`)
-      if (plan.isRate && settings.pacing) remarks.comment(plan.load, 'minIterationDuration does not change a rate')
+      if (plan.isRate && settings.pacing) holdToUsers(plan.load, millisecondsOf(settings.pacing), remarks)
       return Object.assign(work.scenarios[index]!, {
         pacing: plan.isRate ? undefined : settings.pacing,
         cookies: plan.isRate || settings.keepsCookies ? undefined : 'iteration',
@@ -125,9 +127,8 @@ function asSteps({ reader, exported, settings, plans }: Test, remarks: Remarks):
   })
   // Not before all are known to be plain: a script keeps its pauses.
   const scenarios = plans.map(({ name, load, isRate }, index) => {
-    const { steps, pause } = journeys[index]!
-    if (pause !== undefined && isRate)
-      remarks.comment(load, 'the pause at the end of an iteration does not change a rate')
+    const { steps, pause, thinking } = journeys[index]!
+    if (pause !== undefined && isRate) holdToUsers(load, thinking + (pause[0] + pause[1]) / 2, remarks)
     else if (pause !== undefined) {
       load.thinkTime = durationOf((pause[0] + pause[1]) / 2)
       if (pause[0] !== pause[1]) {

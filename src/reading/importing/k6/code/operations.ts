@@ -10,6 +10,7 @@ import {
   Joined,
   Json,
   join,
+  Numeric,
   notPlain,
   Part,
   type Value,
@@ -36,7 +37,10 @@ const ARITHMETIC: Readonly<Record<string, (a: number, b: number) => number>> = {
   '/': (a, b) => a / b,
 }
 
-const isText = (value: Value) => typeof value === 'string' || value instanceof Joined || value instanceof Variable
+const isText = (value: Value) =>
+  typeof value === 'string' ||
+  value instanceof Joined ||
+  (value instanceof Variable && !(value instanceof Numeric || value instanceof Derived))
 
 export function binary(operator: string, left: Value, right: Value): Value {
   if (left instanceof Part && operator in COMPARISONS) return compared(left, operator, right)
@@ -156,9 +160,9 @@ export function computed(path: string, [first, second]: readonly Value[]): Value
   }
   if (/^(Number|(Number )?parse(Int|Float))$/.test(path)) {
     const text = first instanceof Variable ? first.fallback : first
-    if (text === undefined) return first
+    if (text === undefined) return first instanceof Variable ? new Numeric(first.name) : first
     if (isSimple(text) && (path.endsWith('Int') ? /^\d+$/ : /^\d+(\.\d+)?$/).test(`${text}`)) {
-      return first instanceof Variable ? new Variable(first.name, Number(text)) : Number(text)
+      return first instanceof Variable ? new Numeric(first.name, Number(text)) : Number(text)
     }
   }
   return notPlain(`\`${path.replace(/^(k6\S*|utils) /, '').replaceAll(' ', '.')}()\``)

@@ -59,6 +59,9 @@ export class Variable {
   }
 }
 
+/** `Number(__ENV.NAME)`: what the environment gives is no text then. */
+export class Numeric extends Variable {}
+
 /** A number that is computed of a variable: what it comes to by that one's fallback. */
 export class Derived extends Variable {}
 

@@ -27,12 +27,18 @@ const KNOWN =
   )
 const ONCE = '; the suite has one iteration in its place'
 
+/** Without these the load would be more than the script's. */
+const CAPS: ReadonlyMap<string, string> = new Map([
+  ['rps', 'users cannot be held to a rate: write the load as a `rate`'],
+  ['executionSegment', 'the script fired a part of its load only: write that part, or all for a whole mesh'],
+])
+
 export function readPlans(given: Value, remarks: Remarks): Planned[] {
   const options = attempt(remarks, 'options', () => fieldsOf(given), ONCE)
   const named = options && attempt(remarks, 'options.scenarios', () => fieldsOf(options.get('scenarios')), ONCE)
-  const isCapped = options?.has('rps') === true && options.get('rps') !== 0
-  // Without the cap the load would be more than the script's.
-  if (isCapped) remarks.leftOut('options.rps', `users cannot be held to a rate: write the load as a \`rate\`${ONCE}`)
+  const caps = [...CAPS].filter(([key]) => Boolean(options?.get(key)))
+  for (const [key, way] of caps) remarks.leftOut(`options.${key}`, way + ONCE)
+  const isCapped = caps.length > 0
   const scenarios = named?.size ? [...named] : [['default', shortcut(named && options)] as const]
   return scenarios.map(([name, scenario]) => {
     const place = named?.size ? `options.scenarios.${name}` : 'options'

@@ -11,11 +11,13 @@ export interface Settings {
   redirects: number
   userAgent?: string
   keepsCookies?: boolean
+  /** `setup` and `teardown`, where they are not to be called. */
+  readonly skipped: string[]
   pacing?: string
   tags?: Written
 }
 
-const READ_ELSEWHERE = ['vus', 'duration', 'iterations', 'stages', 'scenarios', 'thresholds', 'rps']
+const READ_ELSEWHERE = ['vus', 'duration', 'iterations', 'stages', 'scenarios', 'thresholds', 'rps', 'executionSegment']
 
 const WAYS: ReadonlyMap<string, string> = new Map([
   ['hosts', 'write the address in the URL, and the name in a header `host`'],
@@ -51,7 +53,7 @@ export function countOf(given: Value): number {
 const isOn = (value: Value): boolean => (typeof value === 'boolean' ? value : notPlain('the value'))
 
 export function readSettings(options: Fields, remarks: Remarks): Settings {
-  const settings: Settings = { suite: {}, redirects: 10 }
+  const settings: Settings = { suite: {}, redirects: 10, skipped: [] }
   const { suite } = settings
   const take = (key: string, value: Value): boolean => {
     if (key === 'insecureSkipTLSVerify') suite.tls = isOn(value) ? { insecure: true } : undefined
@@ -62,6 +64,8 @@ export function readSettings(options: Fields, remarks: Remarks): Settings {
     else if (key === 'userAgent') settings.userAgent = typeof value === 'string' ? value : notPlain('the text')
     else if (key === 'minIterationDuration') settings.pacing = durationOf(value)
     else if (key === 'setupTimeout' || key === 'teardownTimeout') suite[key] = durationOf(value)
+    else if (key === 'noSetup' || key === 'noTeardown')
+      settings.skipped.push(isOn(value) ? key.slice(2).toLowerCase() : '')
     else if (key === 'tags') settings.tags = tagsOf(value)
     // Bodies are kept only where something looks at them.
     else return key === 'discardResponseBodies'

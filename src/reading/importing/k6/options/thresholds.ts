@@ -40,6 +40,8 @@ export function readThresholds(given: Value, scenarios: readonly Written[], own:
       ]
       if (kind === 'Counter')
         remarks.look(thresholds, 'if nothing is ever added, there is nothing to judge it by', metric)
+      else if (name.trim() === 'iteration_duration' && scenarios.some(({ load }) => 'thinkTime' in (load as Written)))
+        remarks.look(thresholds, 'k6 counted the pause at the end of an iteration too: take it off this time', metric)
       else if (typeof item !== 'string' && !(item instanceof Map))
         remarks.look(thresholds, "with the script's defaults", metric)
       else remarks.carried()

@@ -3,6 +3,7 @@
 export const API_MODULE = String.raw`// What tests of k6 call, on the scripts of Vajra Mesh. Written by "vajra import"; yours to change.
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { randomInt, randomUUID as newId } from 'node:crypto'
+import { STATUS_CODES } from 'node:http'
 import { env as ofNode } from 'node:process'
 
 const iterations = new AsyncLocalStorage()
@@ -95,13 +96,23 @@ export function url(texts, ...values) {
   return { name: texts.join(':id'), toString: () => address }
 }
 
+/** A field of a form, as Go prints it. */
+function printed(value) {
+  if (value == null) return '<nil>'
+  if (Array.isArray(value)) return '[' + value.map(printed).join(' ') + ']'
+  if (value.constructor !== Object) return String(value)
+  return 'map[' + Object.keys(value).sort().map((key) => key + ':' + printed(value[key])).join(' ') + ']'
+}
+
 function bodyOf(body) {
   if (body?.constructor !== Object) return body === '' || body == null ? {} : { body }
-  if (!Object.values(body).some((value) => value?.[FILE])) return { form: body }
+  if (!Object.values(body).some((value) => value?.[FILE])) {
+    return { form: Object.fromEntries(Object.entries(body).map(([name, value]) => [name, [value].flat().map(printed)])) }
+  }
   const form = new FormData()
   for (const [name, value] of Object.entries(body)) {
     if (value?.[FILE]) form.append(name, new Blob([value.data], { type: value.content_type }), value.filename)
-    else form.append(name, value)
+    else form.append(name, printed(value))
   }
   return { body: form }
 }
@@ -110,13 +121,17 @@ export async function request(method, address, body, given) {
   const { http, parameters = {} } = current()
   const params = given ?? {}
   const headers = parameters.userAgent ? { 'user-agent': parameters.userAgent } : {}
+  const bare = String(address).replace(/^(\w+:\/\/)([^/?#]*)@/, (_, scheme, user) => {
+    headers.authorization = 'Basic ' + Buffer.from(decodeURIComponent(user.includes(':') ? user : user + ':')).toString('base64')
+    return scheme
+  })
   for (const [name, value] of Object.entries(params.headers ?? {})) {
     if (!OWN_HEADERS.test(name.toLowerCase())) headers[name.toLowerCase()] = String(value)
   }
   const cookies = Object.entries(params.cookies ?? {}).map(([name, one]) => name + '=' + (one?.value ?? one))
   if (cookies.length > 0) headers.cookie = cookies.join('; ')
   const name = params.tags?.name ?? address.name
-  const answer = await http.request(method.toUpperCase(), String(address), {
+  const answer = await http.request(method.toUpperCase(), bare, {
     ...bodyOf(body),
     headers,
     name: name && String(name).replace(/[\s{}"',\\]+/g, ' ').trim().slice(0, 60).trim(),
@@ -136,6 +151,8 @@ function responseOf(answer, { responseType }, sent) {
     status: answer.status,
     url: answer.url,
     error: answer.status === 0 ? answer.error : '',
+    error_code: answer.status === 0 ? 1000 : answer.status >= 400 ? 1000 + answer.status : 0,
+    status_text: answer.status === 0 ? '' : answer.status + ' ' + (STATUS_CODES[answer.status] ?? ''),
     request: sent,
     timings: { duration: answer.durationMs },
     headers: Object.fromEntries(Object.entries(answer.headers).map(([name, value]) => [capital(name), value])),
@@ -166,7 +183,8 @@ export async function batch(requests) {
   const send = async () => {
     while (waiting.length > 0) {
       const [key, one] = waiting.shift()
-      const values = Array.isArray(one) ? one : [one.method ?? 'GET', one.url ?? one, one.body, one.params]
+      const body = /^(GET|HEAD)$/i.test(one.method) ? null : one.body
+      const values = Array.isArray(one) ? one : [one.method ?? 'GET', one.url ?? one, body, one.params]
       answers[key] = await request(...values)
     }
   }

@@ -10,7 +10,8 @@ import { Awaiting, type Edit } from './awaiting.ts'
 
 const AMBIENT = ['__ENV', '__VU', '__ITER', 'open']
 /** Of answers. */
-const LACKING = /^(html|submitForm|clickLink|remote_ip|tls_version|ocsp|error_code)$/
+const LACKING = /^(html|submitForm|clickLink)$/
+const LACKING_FIELDS = /^(proto|remote_ip|remote_port|tls_version|tls_cipher_suite|ocsp)$/
 const LACKING_TIMES = /^(waiting|blocked|connecting|sending|receiving|tls_handshaking)$/
 const LACKING_PARAMETERS = /^(jar|auth|compression)$/
 
@@ -167,6 +168,7 @@ export class Rewrite {
       if (key !== '' && GIVEN.get(module)?.includes(key) === false) this.#lacks(source, `${key} of ${module}`, [node])
       else if (LACKING.test(key) && parent?.type === 'CallExpression')
         this.#lacks(source, `${key}() of answers`, [node])
+      else if (LACKING_FIELDS.test(key)) this.#lacks(source, `${key} of answers`, [], node)
       else if (LACKING_TIMES.test(key) && keyOf(node.object) === 'timings')
         this.#lacks(source, `timings.${key}`, [], node)
       const isAsked =
@@ -181,6 +183,9 @@ export class Rewrite {
       const isLiteral = node.value.type === 'Literal' && typeof node.value.value === 'string'
       if (isLiteral && (isCredentialHeader(key) || isSecretName(key))) {
         this.warnings.add('the code seems to have a credential, which would travel with it: take that from __ENV')
+      }
+      if (key === 'cookies' && node.value.type === 'ObjectExpression') {
+        this.warnings.add('`cookies` of a request go in place of those that answers have set; k6 sent both')
       }
       const call = source.parents.get(parent)
       if (

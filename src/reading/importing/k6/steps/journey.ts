@@ -39,6 +39,8 @@ export class Journey {
   readonly result: Value
   /** After the last request so far. In the end it is that between two iterations. */
   pause: Pause | undefined
+  /** The mean of all pauses between requests, in milliseconds. */
+  thinking = 0
   readonly #context: JourneyContext
   readonly #names = new Set<string>()
   #into = this.steps
@@ -76,6 +78,7 @@ export class Journey {
     if (this.pause !== undefined) {
       const [least, most] = this.pause.map(durationOf)
       this.requests.at(-1)!.think = least === most ? least : { uniform: [least, most] }
+      this.thinking += (this.pause[0] + this.pause[1]) / 2
       this.pause = undefined
     }
     this.#into.push(step)

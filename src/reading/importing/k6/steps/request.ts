@@ -9,6 +9,7 @@ import {
   Given,
   isSimple,
   Json,
+  Numeric,
   notPlain,
   Part,
   partsOf,
@@ -108,7 +109,7 @@ export class Request {
     if (body === undefined || body === null || body === '') return {}
     const type = headers.get('content-type')
     if (body instanceof Map) {
-      const field = (key: string, value: Value) => this.#text(this.#hidden(key, value))
+      const field = (key: string, value: Value) => this.#text(this.#hidden(key, value ?? '<nil>'))
       return { form: Object.fromEntries([...body].map(([key, value]) => [key, field(key, value)])) }
     }
     if (!(body instanceof Json)) return { body: this.#text(body) }
@@ -126,11 +127,13 @@ export class Request {
     }
     if (isSimple(value) && typeof value !== 'string') return value
     // In k6 the default would be a number, and what the environment gives a text or a number.
-    if (value instanceof Variable && typeof value.fallback === 'number') notPlain('a number of the environment')
+    if (value instanceof Numeric || (value instanceof Variable && typeof value.fallback === 'number'))
+      notPlain('a number of the environment')
+    // What is extracted is a text, and no template knows whether it stood in quotes.
+    if (value instanceof Part && value.from.startsWith('json:'))
+      notPlain('a value of an answer that keeps its type in JSON')
     const keepsType =
-      value instanceof Part
-        ? /^(json:|status|duration)/.test(value.from)
-        : value instanceof Draw || value instanceof Given
+      value instanceof Part ? /^(status|duration)/.test(value.from) : value instanceof Draw || value instanceof Given
     return keepsType ? `{{json:${this.#name(value)}}}` : this.#text(value)
   }
 
