@@ -51,6 +51,40 @@ describe('the requests of an imported JMeter plan', () => {
     assert.equal(httpOf({ use_keepalive: '' }).connections, 'perRequest')
   })
 
+  it("have headers among the sampler's properties, and none whose value comes later", () => {
+    const header = within('', { 'Header.name': 'a', 'Header.value': 1 })
+    const own = within('HTTPSampler.header_manager', { all: list('HeaderManager.headers', [header]) })
+    assert.deepEqual(httpOf({ own }).headers, { a: '1' })
+    const login = sampler('a', {}, jmx.regex('token', '(.+)'))
+    const { steps } = scenarioOf(threads({}, headers({ authorization: 'Bearer @{token}' }), login, sampler('b')))
+    assert.deepEqual([steps[0].http, steps[1].http.headers], [{ url: '/a' }, { authorization: 'Bearer {{token}}' }])
+  })
+
+  it('take a property for what the setup has extracted, and say where one keeps its default', () => {
+    const setup = threads({ kind: 'SetupThreadGroup' }, sampler('a', {}, jmx.regex('token', '(.+)')))
+    const use = sampler('b', {}, headers({ authorization: 'Bearer @{__P(token)}' }))
+    const { suite, comments } = imported('shop.jmx', planOf(setup + threads({ num_threads: '@{__P(n,2)}' }, use)))
+    assert.equal(suite.scenarios[0].steps[0].http.headers.authorization, 'Bearer {{setup.token}}')
+    assert.match(comments.join(), /property n has its default/)
+  })
+
+  it('encode a variable once that is encoded already', () => {
+    const variables = element('Arguments', 'v', { all: jmx.pairs({ words: 'a%20b' }) })
+    assert.deepEqual(httpOf({ method: 'POST', all: one({ 'Argument.value': '@{words}' }) }, variables).form, {
+      q: 'a b',
+    })
+  })
+
+  it('have a copy of data with short rows or old line ends, and their delimiter where another could be guessed', () => {
+    const read = (text: string) => {
+      const rows = element('CSVDataSet', 'rows', { filename: 'r.csv', variableNames: 'x,y' })
+      return imported('shop.jmx', planOf(threads({}, rows, sampler('a'))), { beside: () => foreignFile('r.csv', text) })
+    }
+    assert.deepEqual([...read('a,b\rc\r').files.values()], ['a,b\nc,\n'])
+    const { files, suite } = read('a;b;c,d\r\n')
+    assert.deepEqual([files.size, suite.data.r_rows.delimiter], [0, ','])
+  })
+
   it('keep the quotes of data that is not said to be quoted', () => {
     const filesOf = (quotedData: boolean) => {
       const rows = element('CSVDataSet', 'rows', { filename: 'r.csv', quotedData })

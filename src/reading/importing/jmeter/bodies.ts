@@ -72,7 +72,13 @@ export function bodyOf(
     const name = values.literal(plain(nameOf(parameter)))
     if (name === undefined) doubts.push('the name of a field changes during the run; here it is sent as it is written')
     const type = values.literal(said(parameter, 'HTTPArgument.content_type'))?.trim() || 'text/plain'
-    const value = values.field(nameOf(parameter), plain(textOf(parameter)))
+    const text = textOf(parameter)
+    // JMeter decodes what it is not to encode after it has filled in the variables.
+    const known =
+      isEncoded(parameter) && !isMultipart && text.includes('${') ? values.noting(() => values.literal(text))[0] : ''
+    if (known === undefined && !/^\$\{__/.test(text))
+      doubts.push('values of variables are encoded in a form here, also where they are already')
+    const value = values.field(nameOf(parameter), plain(/[%+]/.test(known ?? '') ? known! : text))
     return { name: name ?? nameOf(parameter), value, ...(type !== 'text/plain' && { type }) }
   })
   if (isMultipart) {

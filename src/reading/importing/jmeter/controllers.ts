@@ -14,6 +14,7 @@ import { type Entry, waitOf } from './timing/pauses.ts'
 
 const MOST_VISITS = 5000
 const DEEPEST = 24
+const CHOOSERS = /^(InterleaveControl|RandomController)$/
 const METHODS = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|)$/i
 
 /** The place within an element. */
@@ -85,10 +86,10 @@ function ofController(element: Element, place: Place, reading: Reading): Entry[]
   }
   const { repeat = 1 } = control
   const take = (how: Control, at: Place) => controlled(element, source, how, at, reading, doubts)
-  if (place.takesOne && control.choice === undefined) {
+  if (place.takesOne && !CHOOSERS.test(element.kind)) {
     doubts.push('one of these is taken at a time, by chance')
     const count = flowOf(source).length
-    return take({ ...control, ...(count > 1 && choiceAmong(count, reading)), repeat: 1 }, place)
+    return take({ ...control, ...choiceAmong(count, reading), repeat: 1 }, place)
   }
   if (element.kind !== 'LoopController') return take(control, place)
   const first = { ...place, isLaterRound: false }
@@ -109,7 +110,7 @@ function controlled(
   const { when = [], repeat = 1, keeps = place.keeps, isOff = place.isOff, choice, asksAgain } = control
   const asked = [...(place.asked ?? []), ...(asksAgain ? when : [])]
   // "Ignore sub-controller blocks".
-  const takesOne = place.takesOne || (choice !== undefined && said(element, 'InterleaveControl.style') !== '1')
+  const takesOne = place.takesOne || (CHOOSERS.test(element.kind) && said(element, 'InterleaveControl.style') !== '1')
   const within = enter(element, { ...place, times: place.times * repeat, keeps, isOff, asked, takesOne }, reading)
   const isFrame = source === element || source.kind === 'TestFragmentController' || isGroup(source)
   const inside = source !== element && isFrame ? enter(source, within, reading) : within

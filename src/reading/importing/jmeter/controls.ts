@@ -68,7 +68,8 @@ export function controlOf(element: Element, place: Place, reading: Reading, doub
       return ofThroughput(element, place, reading, doubts)
     case 'InterleaveControl':
     case 'RandomController': {
-      if (element.kind === 'InterleaveControl') doubts.push('one of these is taken by chance, not in turns')
+      if (element.kind === 'InterleaveControl' && flowOf(element).length > 1)
+        doubts.push('one of these is taken by chance, not in turns')
       return choiceAmong(flowOf(element).length, reading)
     }
     case 'RandomOrderController':
@@ -84,7 +85,8 @@ export function controlOf(element: Element, place: Place, reading: Reading, doub
 }
 
 export function choiceAmong(count: number, { values }: Reading): Control {
-  const name = values.add('choice', `{{random(1,${Math.max(1, count)})}}`)
+  if (count < 2) return {}
+  const name = values.add('choice', `{{random(1,${count})}}`)
   return { choice: (index) => `{{${name}}} == ${index + 1}`, keeps: values.hasUsers }
 }
 

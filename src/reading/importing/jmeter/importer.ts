@@ -24,7 +24,8 @@ import { loadOf, seconds } from './timing/loads.ts'
 export const importer: Importer = {
   name: 'jmeter',
   title: 'JMeter test plan',
-  recognises: ({ text }) => text.trimStart().startsWith('<') && text.slice(0, 8192).includes('<jmeterTestPlan'),
+  recognises: ({ text }) =>
+    (text.trimStart().startsWith('<') ? /<jmeterTestPlan/ : /^<jmeterTestPlan/m).test(text.slice(0, 8192)),
   read(file, context) {
     const plan = readPlan(file.text)
     const values = new Values(new Set(descendants(plan).flatMap(namesOf)))

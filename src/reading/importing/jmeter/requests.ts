@@ -4,7 +4,7 @@ import { isCredentialHeader } from '../../../suite/notation/references.ts'
 import { formatDuration } from '../../../suite/notation/units.ts'
 import type { Written } from '../common/importer.ts'
 import { bodyOf, queryOf, unspaced, withoutSecrets } from './bodies.ts'
-import { type Element, entries, isOn, said, type Tag } from './plan/elements.ts'
+import { type Element, entries, isOn, property, said, type Tag } from './plan/elements.ts'
 import type { Reading } from './plan/reading.ts'
 import { environmentName } from './plan/values.ts'
 
@@ -26,7 +26,7 @@ export function requestOf(sampler: Element, scope: readonly Element[], reading: 
   if (method === undefined) doubts.push('the method changes during the run: GET is taken')
   http.method = method || 'GET'
   const url = urlOf(get, reading, doubts)
-  const headers = headersOf(scope, http, reading)
+  const headers = headersOf(sampler, scope, http, reading)
   const given = nearest.flatMap((one) => entries(one, ...ARGUMENTS))
   const hasBody = /^(POST|PUT|PATCH)$/.test(String(http.method)) || isOn(sampler, 'HTTPSampler.postBodyRaw')
   const mayHaveBody = !/^(GET|HEAD|OPTIONS)$/.test(String(http.method))
@@ -95,12 +95,14 @@ function originOf(text: string | undefined): string | undefined {
 }
 
 /** Of managers that have the same header, the nearest wins. */
-function headersOf(scope: readonly Element[], http: Written, { values, ledger }: Reading): Written {
+function headersOf(sampler: Element, scope: readonly Element[], http: Written, { values, ledger }: Reading): Written {
   const found = new Map<string, readonly [Element, string]>()
-  const managers = scope.filter(({ kind }) => kind === 'HeaderManager')
+  // Plans that programs have written may have one among the sampler's properties.
+  const own = property(sampler, 'HTTPSampler.header_manager')
+  const managers = [...scope.filter(({ kind }) => kind === 'HeaderManager'), ...(own ? [sampler] : [])]
   for (const manager of managers) {
     ledger.took(manager, http)
-    for (const header of entries(manager, 'HeaderManager.headers')) {
+    for (const header of entries(manager === sampler ? own : manager, 'HeaderManager.headers')) {
       const name = values.literal(said(header, 'Header.name'))?.trim().toLowerCase()
       if (name === '') continue
       const [by, before] = found.get(name ?? '') ?? []
@@ -113,12 +115,16 @@ function headersOf(scope: readonly Element[], http: Written, { values, ledger }:
     }
   }
   return Object.fromEntries(
-    [...found].map(([name, [manager, text]]) => {
+    [...found].flatMap(([name, [manager, text]]) => {
+      if (values.comesLater(text)) {
+        ledger.took(manager, http, [`the header ${name} is left out until a step has extracted its value`])
+        return []
+      }
       const [value, doubts] = values.noting(() =>
         isCredentialHeader(name) ? values.credential(name, text) : values.template(text),
       )
       ledger.took(manager, http, doubts)
-      return [name, value]
+      return [[name, value]]
     }),
   )
 }

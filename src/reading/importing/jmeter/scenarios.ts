@@ -1,11 +1,12 @@
 /** Thread groups, as scenarios, and as the steps of `setup` and `teardown`. */
 
 import type { Written } from '../common/importer.ts'
+import { namesOf } from './answers/extractors.ts'
 import { enter, sequenceOf, stepsOf } from './controllers.ts'
 import { percentOf } from './controls.ts'
 import { goOn, stopGroup } from './failures.ts'
 import { type Element, entries, isOn, property, said } from './plan/elements.ts'
-import { flowOf, type Place } from './plan/flow.ts'
+import { flowOf, type Place, reachedIn } from './plan/flow.ts'
 import type { Reading } from './plan/reading.ts'
 import { titleOf } from './samplers.ts'
 import { type Shaped, seconds } from './timing/loads.ts'
@@ -18,6 +19,7 @@ const IDLE_MS = 100
 /** Threads have nothing of each other's variables. */
 function begin(group: Element, users: number, hasUsers: boolean, reading: Reading): Place {
   Object.assign(reading.values, { extracted: new Map(), given: new Map(), unread: undefined, hasUsers })
+  reading.values.ofGroup = new Set(reachedIn(group, reading.plan).flatMap(namesOf))
   const outside = { scope: [], around: [], times: 1, users, keeps: false, isOff: false, met: [] }
   return enter(group, enter(reading.plan, outside, reading), reading)
 }
@@ -121,5 +123,7 @@ export function choresOf(group: Element, reading: Reading): Written[] {
   }
   cookiesOf(place, first, 1, false, reading)
   goOn(group, steps)
+  if (group.kind === 'SetupThreadGroup')
+    for (const [name, one] of reading.values.extracted) reading.values.ofSetup.set(name, one)
   return steps
 }

@@ -26,7 +26,7 @@ const DEEPEST = 64
 
 export function refusal(message: string, hint: string, line = 1): VajraError {
   return new VajraError('SUITE_INVALID', 'the JMeter test plan cannot be imported', {
-    problems: [{ path: '', message, hint, line }],
+    problems: [{ path: `line ${line}`, message, hint, line }],
   })
 }
 
@@ -56,7 +56,11 @@ function readTags(text: string): Tag {
       onclosetag(tag, isImplied) {
         const closed = open.pop()!
         if (!isImplied || text.startsWith('/>', parser.endIndex - 1)) return
-        throw refusal(`<${tag.slice(0, 60)}> is not closed`, 'open the file in JMeter, and save it again', closed.line)
+        throw refusal(
+          `<${tag.slice(0, 60)}> is not closed: the file may be cut off`,
+          'open the file in JMeter, and save it again',
+          closed.line,
+        )
       },
     },
     { xmlMode: true },

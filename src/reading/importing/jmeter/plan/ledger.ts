@@ -51,6 +51,7 @@ const REASONS: readonly (readonly [RegExp, string])[] = [
   [/JDBC/, 'only HTTP is carried over; write an `sql` step (docs/protocols.md)'],
   [/^(?!HTTPSampler).*Sampler/, 'only HTTP is carried over; see docs/protocols.md and docs/tasks.md'],
   [/^CacheManager$/, 'nothing is cached here: every request is sent, also those that JMeter would have spared'],
+  [/^(Cookie|Auth)Manager$/, 'it holds for no request: of several, JMeter takes only the outermost'],
   [/^TestAction$/, 'there is no such action here: loops and threads that it could end are taken once'],
   [/^IncludeController$/, 'import the plan that it names, and copy its steps'],
 ]

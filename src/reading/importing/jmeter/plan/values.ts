@@ -34,6 +34,10 @@ export class Values {
   /** A source of data whose columns are not known. */
   unread: string | undefined
   hasUsers = true
+  /** What the extractors of the thread group that is being read are called. */
+  ofGroup: ReadonlySet<string> = new Set()
+  /** What setUp Thread Groups have extracted. */
+  readonly ofSetup = new Map<string, Extracted>()
   readonly #defined = new Map<string, readonly Piece[]>()
   readonly #changing: ReadonlySet<string>
   readonly #names = new Map<string, string>()
@@ -96,6 +100,15 @@ export class Values {
     return this.#literal(piecesOf(text), 0)
   }
 
+  /** Whether a text names what only a later step gives a value to. JMeter sends the name. */
+  comesLater(text: string): boolean {
+    const has = (name: string) => this.extracted.has(name) || this.given.has(name) || this.#defined.has(name)
+    const names = piecesOf(text).flatMap((piece) =>
+      typeof piece === 'object' && 'variable' in piece ? [piece.variable] : [],
+    )
+    return names.some((name) => this.ofGroup.has(name) && !has(name))
+  }
+
   /** A number of the plan. Where it is not known, that is told. */
   number(text: string, otherwise: number, what: string): number {
     const literal = this.literal(text)?.trim()
@@ -129,6 +142,9 @@ export class Values {
     const [, scheme = '', rest = ''] = /^((?:Bearer|Basic|Token) +)?(.*)$/is.exec(text) ?? []
     const pieces = piecesOf(rest).filter((piece) => typeof piece !== 'string')
     if (pieces.length === 0) return this.template(text)
+    const handed = /^\$\{[^{}]+\}$/.test(rest) && 'function' in pieces[0]! ? this.#handedOn(pieces[0]) : undefined
+    handed?.asCredential()
+    if (handed !== undefined) return this.template(text)
     const names = pieces.map((piece) => ('variable' in piece ? piece.variable : ''))
     const hasNoText = /^(\$\{[^{}]+\}|([\w.-]+=\$\{[^{}]+\};? *)+)$/.test(rest)
     if (hasNoText && names.every((name) => this.extracted.has(name) || this.given.get(name)?.includes('.'))) {
@@ -138,6 +154,11 @@ export class Values {
     const name = environmentName((/^\$\{[^${}]+\}$/.test(rest) && names[0]) || header)
     this.#doubts.push(`credentials are not written into suites: set ${name} in the environment of the nodes`)
     return `${scheme}env:${name}`
+  }
+
+  /** Properties are how plans hand values from one thread group to others; the code that sets them is not read. */
+  #handedOn({ function: name, arguments: [first = ''] }: Call): Extracted | undefined {
+    return name === 'P' || name === 'property' ? this.ofSetup.get(first.trim()) : undefined
   }
 
   #secret(name: string): string {
@@ -164,8 +185,10 @@ export class Values {
       const defined = isFixed && !isSecret(piece.variable) ? this.#defined.get(piece.variable) : undefined
       return defined && this.#literal(defined, depth + 1)
     }
-    const fallback = fallbackOf(piece)
-    return fallback === undefined ? undefined : this.#literal(piecesOf(fallback), depth + 1)
+    const fallback = this.#handedOn(piece) ? undefined : fallbackOf(piece)
+    if (fallback === undefined) return undefined
+    this.#doubts.push(`the property ${piece.arguments[0]} has its default here, whatever -e says`)
+    return this.#literal(piecesOf(fallback), depth + 1)
   }
 
   #parts(pieces: readonly Piece[], form: 'raw' | null, depth: number): Part[] {
@@ -198,9 +221,14 @@ export class Values {
 
   #call(call: Call): Part[] {
     const [first = ''] = call.arguments
+    const handed = this.#handedOn(call)
+    if (handed !== undefined) {
+      this.#doubts.push(`the property ${first} is taken for what the setup has extracted by that name`)
+      return [{ name: `setup.${handed.name}` }]
+    }
     if (['P', 'property', 'env'].includes(call.function) && /^[\w.-]+$/.test(first.trim())) {
       if (isSecret(first)) return [{ name: this.#secret(first.trim()) }]
-      const fallback = this.#literalOf(call, 0)
+      const [fallback] = this.noting(() => this.#literalOf(call, 0))
       if (fallback === undefined) return this.#unknown(first.trim(), `the property ${first.trim()} has no default`)
       return [{ name: this.fromEnvironment(first.trim(), fallback) }]
     }
