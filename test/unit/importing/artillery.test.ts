@@ -203,6 +203,22 @@ describe("Artillery's scripts", () => {
     assert.deepEqual([load.rate, steps[0].expect, steps[1].expect], ['1/s', { status: 200 }, { status: 201 }])
   })
 
+  it('send a default header once its value is captured, and a captured body as JSON', () => {
+    const capture = [
+      { json: '$.token', as: 'token' },
+      { json: '$.cart', as: 'cart' },
+    ]
+    const flow = [{ get: { url: '/', capture } }, { put: { url: '/', json: '{{ cart }}' } }]
+    const [first, second] = of(flow, { defaults: { headers: { authorization: 'Bearer {{ token }}' } } }).steps
+    assert.equal(first.http.headers.authorization, undefined)
+    assert.deepEqual([second.http.headers.authorization, second.http.json], ['Bearer {{token}}', '{{json:cart}}'])
+  })
+
+  it('lose no field to a key with a template', () => {
+    const { steps } = of([{ put: { url: '/', json: { a: 1, '{{ a }}': 2 } } }])
+    assert.deepEqual(Object.values(steps[0].http.json), [1, 2])
+  })
+
   it('are not taken for suites', () => {
     assert.equal(importer.recognises(foreignFile('', 'target: http://a\nscenarios: [{ name: a, http: / }]')), false)
   })

@@ -60,6 +60,7 @@ function read(file: ForeignFile, context: ImportContext): Draft {
   }
   const config = configOf(script, context)
   const values = new Values(context)
+  for (const [, name] of textOf(script).matchAll(/"as":"([^"]+)"/g)) values.captured.add(name!)
   const suite: Written = {}
   const isWhole = config.target === undefined && !/"ur[li]":"(\/|\{\{ *target)/.test(textOf(script))
   const basePath = isWhole ? '' : addTarget(suite, config, values, remarks)

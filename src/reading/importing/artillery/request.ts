@@ -69,7 +69,12 @@ export function headerOf(name: string, value: unknown, templates: Templates): st
 }
 
 function headersOf(request: Fields, defaults: Defaults, templates: Templates): Written {
-  const all = [...Object.entries(defaults.headers), ...Object.entries(mapOf(request.headers))]
+  const usual = Object.entries(defaults.headers).filter(([name, value]) => {
+    const isEarly = templates.comesLater(value)
+    if (isEarly) templates.doubts.push(`the default header ${name} is left out until a request has captured its value`)
+    return !isEarly
+  })
+  const all = [...usual, ...Object.entries(mapOf(request.headers))]
   const headers = Object.fromEntries(all.map(([name, value]) => [name.toLowerCase(), value]))
   const cookies = Object.entries({ ...defaults.cookie, ...mapOf(request.cookie) })
   if (cookies.length > 0) {
@@ -111,6 +116,6 @@ function bodyOf(request: Fields, { pathOf }: Defaults, templates: Templates): Wr
       templates.field(name, Array.isArray(value) ? value.map(textOf).join() : value)
     return { form: mapValues(form, fieldOf) }
   }
-  if (json) return { json: templates.json(json) }
+  if (json) return { json: templates.json(json, '', true) }
   return body ? { body: templates.text(body) } : {}
 }

@@ -29,14 +29,17 @@ export class Templates {
     return this.#joined([this.#values.secret(name, written)], 'text')
   }
 
-  json(written: unknown, name = ''): unknown {
+  /** @param isWhole whether it is all of a body, which is hardly ever a text */
+  json(written: unknown, name = '', isWhole = false): unknown {
     if (Array.isArray(written)) return written.map((one) => this.json(one))
     if (isMap(written)) {
       if (Object.keys(written).some((key) => key.includes('{{')))
         this.doubts.push('keys take no templates: these have the names in place of the values')
-      return Object.fromEntries(
-        Object.entries(written).map(([key, one]) => [key.replace(/\{{2,} *| *\}{2,}/g, ''), this.json(one, key)]),
-      )
+      const keyOf = (key: string) => {
+        const bare = key.replace(/\{{2,} *| *\}{2,}/g, '')
+        return bare !== key && Object.hasOwn(written, bare) ? `value of ${bare}` : bare
+      }
+      return Object.fromEntries(Object.entries(written).map(([key, one]) => [keyOf(key), this.json(one, key)]))
     }
     if (typeof written !== 'string') return written
     if (!written.includes('{{')) return this.field(name, written)
@@ -45,8 +48,11 @@ export class Templates {
     if (parts.length > 1 || typeof only !== 'object') return this.#joined(parts, 'text')
     // What a literal has in it is not filled in again: it might name itself.
     if (only.slot === undefined && !textOf(only.literal).includes('{{')) return this.json(only.literal, name)
+    if (only.kind === 'unknown' && isWhole) return this.#joined(parts, 'json')
     if (only.kind === 'unknown')
-      this.doubts.push(`${only.slot} is sent as a text: for a number write json: before its name`)
+      this.doubts.push(
+        `${only.slot} is sent as a text; for a number, a list or a map write {{json:${only.slot}}} in the imported suite`,
+      )
     return this.#joined(parts, only.kind === 'json' ? 'json' : 'text')
   }
 
@@ -55,6 +61,12 @@ export class Templates {
     const name = /^\{\{([^{}]+)\}\}$/.exec(textOf(written))?.[1]
     const literal = name === undefined ? undefined : this.named(name.trim())?.literal
     return typeof literal === 'object' ? literal : written
+  }
+
+  /** Whether a text names what only a later request captures. */
+  comesLater(written: unknown): boolean {
+    const names = [...textOf(written).matchAll(TEMPLATE)].map(([, inside = '']) => inside.trim())
+    return names.some((name) => this.named(name) === undefined && this.#values.captured.has(name.replace(/[.[].*/, '')))
   }
 
   /** What a name stands for; undefined where the script does not say. */

@@ -52,6 +52,8 @@ export class Values {
   readonly files = new Map<string, string>()
   /** What every scenario can name. */
   readonly scope: Scope = new Map()
+  /** The names that any request of the script captures. */
+  readonly captured = new Set<string>()
   readonly #context: ImportContext
   readonly #names = new Map<string, string>()
   readonly secrets = new Map<string, string>()
@@ -148,8 +150,8 @@ export class Values {
     const { remarks, beside, pathOf } = this.#context
     const payload = mapOf(written)
     const fields = listOf(payload.fields).map(textOf)
-    const { path } = payload
-    if (typeof path !== 'string' || path.includes('{{') || fields.length === 0 || payload.loadAll === true) {
+    const path = typeof payload.path === 'string' ? payload.path.replaceAll('\\', '/') : undefined
+    if (path === undefined || path.includes('{{') || fields.length === 0 || payload.loadAll === true) {
       remarks.leftOut(place, 'a source of data needs a literal path and fields, and gives one row at a time')
       return
     }
@@ -181,7 +183,7 @@ export class Values {
     count(
       remarks,
       source,
-      lines === undefined ? ['this file was not found: put it there, and look at its columns'] : [],
+      lines === undefined ? ['this file was not found, or is not in UTF-8: put it there, and look at its columns'] : [],
     )
   }
 }
