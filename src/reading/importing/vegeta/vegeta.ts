@@ -52,7 +52,7 @@ function targetsOf({ name, text }: ForeignFile): readonly Target[] {
   const what = mistakes.length > 0 ? 'has lines that are no targets of Vegeta' : 'has no targets'
   throw new VajraError('SUITE_INVALID', `${name || 'the input'} ${what}`, {
     hint: 'write a line "GET http://…" for each',
-    problems: mistakes.slice(0, MOST_TOLD).map((mistake) => ({ path: '', column: 1, ...mistake })),
+    problems: mistakes.slice(0, MOST_TOLD).map((mistake) => ({ path: `line ${mistake.line}`, column: 1, ...mistake })),
   })
 }
 
@@ -100,7 +100,8 @@ const lastPart = (path: string): string => path.split(/[\\/]/).at(-1) ?? path
 
 /** The folder that Vegeta was run in is not known: mostly that of the targets, or the one above. */
 function whereIs(path: string, context: ImportContext): string | undefined {
-  return [path, `../${path}`, lastPart(path)].find((one) => context.beside(one) !== undefined)
+  const slashed = path.replaceAll('\\', '/')
+  return [path, slashed, `../${slashed}`, lastPart(path)].find((one) => context.beside(one) !== undefined)
 }
 
 function textOf(bytes: Uint8Array): string | undefined {
