@@ -238,6 +238,19 @@ describe('importing tests of k6', () => {
     assert.doesNotMatch(text, /FAILS.*reports\.test/)
   })
 
+  it('imports the files that a test opens, from where the code is that names them', () => {
+    const { files, leftOut } = of(
+      `import { SharedArray } from 'k6/data'\nimport { text } from './lib/rows.js'
+      const rows = new SharedArray('rows', () => JSON.parse(text))
+      export default () => { http.post(rows[0], open('logo.png', 'b')) }`,
+      { 'lib/rows.js': "export const text = open('../data/rows.json')", 'data/rows.json': '[]' },
+    )
+    assert.deepEqual(leftOut, [])
+    const code = [...files.values()].join()
+    assert.match(code, /from "\.\/data\/rows.json" with \{ type: 'text' \}; export const text = __opened1/)
+    assert.match(code, /from "\.\/logo.png" with \{ type: 'bytes' \}/)
+  })
+
   it('says what to do with TypeScript', () => {
     assert.throws(
       () => imported('test.ts', `${HEAD}export default function (): void {}`),

@@ -1,7 +1,7 @@
 /** Tests of k6: `options` become the suite, plain functions its steps, and all others a script beside it. */
 
 import { LIMITS } from '../../../base/limits.ts'
-import type { Draft, Importer, Written } from '../common/importer.ts'
+import type { Draft, ImportContext, Importer, Written } from '../common/importer.ts'
 import { Remarks } from '../common/remarks.ts'
 import { durationOf, millisecondsOf } from './code/names.ts'
 import { Reader } from './code/reader.ts'
@@ -16,7 +16,7 @@ import { Rewrite, stemOf } from './script/rewrite.ts'
 import { Journey } from './steps/journey.ts'
 import { Slots } from './steps/slots.ts'
 
-const IMPORTS_K6 = /^(import\b.{0,300}|\} ?)from ?['"]k6(\/[\w/-]+)?['"]|^export (const|let) options\b/m
+const IMPORTS_K6 = /^[ \t]*(import\b.{0,300}|\} ?)from ?['"]k6(\/[\w/-]+)?['"]|^export (const|let) options\b/m
 const CHORES = ['setup', 'teardown']
 const DIFFERENCES =
   'unlike in k6, a check that does not hold fails its request, a request has 30s unless it says otherwise and goes by HTTP/1.1, and redirects lead only to hosts that the suite names'
@@ -51,7 +51,7 @@ export const importer: Importer = {
     for (const name of settings.skipped) exported.delete(name)
     const { plans, mode, delays } = withStarts(callable(readPlans(given, remarks), exported, sources[0]!), remarks)
     if (exported.has('handleSummary')) remarks.leftOut('handleSummary', 'reports are written by -o, as -o html=FILE')
-    const work = workOf({ sources, reader, exported, settings, plans }, remarks)
+    const work = workOf({ sources, reader, exported, settings, plans }, context)
     const scenarios = plans.map((plan, index) => {
       const tags = { ...settings.tags, ...plan.tags }
       if (reader.doubt)
@@ -77,6 +77,8 @@ export const importer: Importer = {
       thresholds: readThresholds(options.get('thresholds'), scenarios, work.metrics, remarks),
     }
     if (new Set(stops).size > 1) remarks.comment(scenarios, "all have the longest of the scenarios' gracefulStop")
+    const [, variable] = /^\{\{env\.(\w+)\}\}$/.exec(String(before.target)) ?? []
+    if (variable) remarks.comment(suite, `give another with -e ${variable}=…, not with --target`, 'target')
     if (work.files === undefined) remarks.comment(suite, DIFFERENCES, 'scenarios')
     return { suite, ...(work.files && { files: work.files }) }
   },
@@ -91,7 +93,8 @@ function callable(plans: readonly Planned[], exported: Fields, { path }: Source)
   throw refusal(path, message, 'import the file that `k6 run` is given, with `scenarios` and their `exec` written out')
 }
 
-function workOf(test: Test, remarks: Remarks): Work {
+function workOf(test: Test, context: ImportContext): Work {
+  const { remarks } = context
   // Told only if all of it is plain: what `setup` returns is of one kind for all scenarios.
   const own = new Remarks()
   try {
@@ -103,7 +106,7 @@ function workOf(test: Test, remarks: Remarks): Work {
     return work
   } catch (error) {
     if (!(error instanceof NotPlain)) throw error
-    return asScript(test, error, remarks)
+    return asScript(test, error, context)
   }
 }
 
@@ -149,11 +152,12 @@ function asSteps({ reader, exported, settings, plans }: Test, remarks: Remarks):
   return { suite, scenarios, metrics: new Map() }
 }
 
-function asScript({ sources, exported, settings, plans }: Test, why: NotPlain, remarks: Remarks): Work {
+function asScript({ sources, exported, settings, plans }: Test, why: NotPlain, context: ImportContext): Work {
+  const { remarks } = context
   const { entry, files, env, metrics, warnings } = new Rewrite(
     sources,
     CHORES.filter((name) => exported.has(name)),
-    remarks,
+    context,
   )
   const scenarios = plans.map(({ name, load, exec, env: own }) => {
     const values = [...own].flatMap(([key, value]) => {
@@ -174,7 +178,11 @@ function asScript({ sources, exported, settings, plans }: Test, why: NotPlain, r
     }
     const scenario = { name, load, script: Object.keys(parameters).length > 0 ? { file: entry, parameters } : entry }
     const reason = `steps cannot say ${why.message}${why.place ? ` (${why.place})` : ''}`
-    remarks.look(scenario, `your own code, since ${reason}. Its groups and tags are not measured`, 'script')
+    remarks.look(
+      scenario,
+      `your own code, since ${reason}. Its groups and tags are not measured, and --target changes no address in it: give its variables with -e`,
+      'script',
+    )
     return scenario
   })
   for (const warning of warnings) remarks.comment(scenarios[0]!, warning, 'script')

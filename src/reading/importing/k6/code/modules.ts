@@ -9,6 +9,9 @@ export const GIVEN: ReadonlyMap<string, readonly string[]> = new Map([
     ),
   ],
   ['k6/metrics', 'Counter Gauge Rate Trend'.split(' ')],
+  ['k6/data', ['SharedArray']],
+  ['k6/encoding', ['b64encode', 'b64decode']],
+  ['papaparse', ['parse']],
   ['utils', 'randomIntBetween randomItem randomString uuidv4'.split(' ')],
 ])
 
@@ -17,6 +20,9 @@ export const WHOLE: Readonly<Record<string, string>> = {
   k6: 'k6',
   'k6/http': 'http',
   'k6/metrics': 'metrics',
+  'k6/data': 'data',
+  'k6/encoding': 'encoding',
+  papaparse: 'papaparse',
   utils: 'utils',
 }
 
@@ -25,5 +31,6 @@ export const WAITS = /^(k6 (sleep|group)|k6\/http (get|head|post|put|patch|del|o
 
 export function moduleOf(from: string): string | undefined {
   if (/^https:\/\/jslib\.k6\.io\/k6-utils\//.test(from)) return 'utils'
+  if (/^https:\/\/jslib\.k6\.io\/papaparse\//.test(from)) return 'papaparse'
   return from.startsWith('k6') && GIVEN.has(from) ? from : undefined
 }

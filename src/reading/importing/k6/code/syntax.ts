@@ -104,7 +104,7 @@ export function readSources(file: ForeignFile, { beside }: ImportContext): Sourc
   return sources
 }
 
-function joined(from: string, path: string): string {
+export function joined(from: string, path: string): string {
   const parts = from.split('/').slice(0, -1)
   for (const part of path.split('/')) {
     if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop()

@@ -2,11 +2,14 @@
 
 import type { AnyNode } from 'acorn'
 import { isCredentialHeader, isSecretName } from '../../../../suite/notation/references.ts'
+import type { ImportContext } from '../../common/importer.ts'
 import type { Remarks } from '../../common/remarks.ts'
 import { GIVEN, moduleOf, WHOLE } from '../code/modules.ts'
 import { around, fileName, importsOf, isFunction, isRead, keyOf, placeOf, rootOf, type Source } from '../code/syntax.ts'
 import { API_MODULE } from './api-module.ts'
 import { Awaiting, type Edit } from './awaiting.ts'
+import { DATA_MODULE } from './data-module.ts'
+import { opened } from './opened.ts'
 
 const AMBIENT = ['__ENV', '__VU', '__ITER', 'open']
 /** Of answers. */
@@ -31,14 +34,16 @@ export class Rewrite {
   readonly metrics = new Map<string, string>()
   /** For the suite's reader. */
   readonly warnings = new Set<string>()
+  readonly #context: ImportContext
   readonly #remarks: Remarks
   readonly #awaiting: Awaiting
   readonly #names = new Map<Source, string>()
   readonly #api: string
   readonly #told = new Set<string>()
 
-  constructor(sources: readonly Source[], chores: readonly string[], remarks: Remarks) {
-    this.#remarks = remarks
+  constructor(sources: readonly Source[], chores: readonly string[], context: ImportContext) {
+    this.#context = context
+    this.#remarks = context.remarks
     this.#awaiting = new Awaiting(sources)
     const stem = stemOf(sources[0]!.path)
     this.entry = `${stem}.vajra.js`
@@ -55,7 +60,7 @@ export class Rewrite {
     ]
     this.files.set(this.entry, `${lines.join('\n')}\n`)
     for (const source of sources) this.files.set(this.#names.get(source)!, this.#rewritten(source))
-    this.files.set(this.#api, API_MODULE)
+    this.files.set(this.#api, API_MODULE + DATA_MODULE)
   }
 
   #linkTo(source: Source): string {
@@ -85,20 +90,18 @@ export class Rewrite {
     }
     const imports = source.program.body.flatMap((node) => this.#import(source, node, reads))
     if (imports.some(({ text }) => text.includes(' = lacking('))) ambient.push('lacking')
-    for (const name of ['open', 'require'].filter((one) => !declared.includes(one))) {
-      this.#lacks(
-        source,
-        `${name}()`,
-        reads.filter((node) => rootOf(node) === name),
-      )
-    }
+    const usesOf = (name: string) => (declared.includes(name) ? [] : reads.filter((node) => rootOf(node) === name))
+    const files = opened(source, usesOf('open'), this.#context)
+    edits.push(...files.edits)
+    this.#lacks(source, 'open()', files.others)
+    this.#lacks(source, 'require()', usesOf('require'))
     for (const node of source.nodes) this.#notice(source, node)
     let [text, at] = ['', 0]
     for (const edit of [...imports, ...edits].sort((a, b) => a.start - b.start)) {
       text += source.text.slice(at, edit.start) + edit.text
       at = edit.end
     }
-    text = (text + source.text.slice(at)).replace(/^#!/, '//')
+    text = files.imports + (text + source.text.slice(at)).replace(/^#!/, '//')
     // On the first line, so that all lines keep their numbers.
     return ambient.length === 0 ? text : `import { ${ambient.join(', ')} } from './${this.#api}'; ${text}`
   }
@@ -140,7 +143,7 @@ export class Rewrite {
   #lacks(source: Source, what: string, uses: readonly AnyNode[], at = uses[0]): void {
     if (at === undefined) return
     const way = what.startsWith('open(')
-      ? "import the file, `with { type: 'text' }`, or give it as `data`"
+      ? 'its file was not found, or its path is computed: write that out, and import again'
       : what.startsWith('.')
         ? 'the file cannot be read'
         : 'write that part anew, with a package or a module of Node.js'
