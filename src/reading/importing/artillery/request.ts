@@ -57,26 +57,31 @@ function urlOf(request: Fields, { basePath }: Defaults, templates: Templates): s
       .text(value)
       .replace(/(\{\{[^{}]*\}\})|[^{]+|\{/g, (all, slot) => slot ?? encodeURIComponent(all.toWellFormed()))
   const pairs = Object.entries(request.qs).flatMap(([name, value]) =>
-    listOf(value ?? '').map((one) => `${encoded(name)}=${encoded(one)}`),
+    listOf(templates.whole(value) ?? '').map((one) => `${encoded(name)}=${encoded(one)}`),
   )
   return pairs.length === 0 ? url : `${url}?${pairs.join('&')}`
 }
 
 /** Credentials of the environment are references, which each node looks up itself. */
 export function headerOf(name: string, value: unknown, templates: Templates): string {
-  const text = templates.text(value)
+  const text = (Array.isArray(value) ? value : [value]).map((one) => templates.text(one)).join(', ')
   return isCredentialHeader(name) ? text.replace(/^(\w+ )?\{\{env\.(\w+)\}\}$/, '$1env:$2') : text
 }
 
 function headersOf(request: Fields, defaults: Defaults, templates: Templates): Written {
-  const all = [...Object.entries(defaults.headers), ...Object.entries(mapOf(request.headers))]
+  const usual = Object.entries(defaults.headers).filter(([name, value]) => {
+    const isEarly = templates.comesLater(value)
+    if (isEarly) templates.doubts.push(`the default header ${name} is left out until a request has captured its value`)
+    return !isEarly
+  })
+  const all = [...usual, ...Object.entries(mapOf(request.headers))]
   const headers = Object.fromEntries(all.map(([name, value]) => [name.toLowerCase(), value]))
   const cookies = Object.entries({ ...defaults.cookie, ...mapOf(request.cookie) })
   if (cookies.length > 0) {
     headers.cookie = cookies.map(([name, value]) => `${name}=${textOf(value)}`).join('; ')
     templates.doubts.push('these cookies go with this request alone, and in place of those that answers have set')
   }
-  if (request.gzip === true) headers['accept-encoding'] ??= 'gzip, deflate, br'
+  if (request.gzip !== false) headers['accept-encoding'] ??= 'gzip, deflate, br'
   return mapValues(headers, (value, name) => headerOf(name, value, templates))
 }
 
@@ -111,6 +116,6 @@ function bodyOf(request: Fields, { pathOf }: Defaults, templates: Templates): Wr
       templates.field(name, Array.isArray(value) ? value.map(textOf).join() : value)
     return { form: mapValues(form, fieldOf) }
   }
-  if (json) return { json: templates.json(json) }
+  if (json) return { json: templates.json(json, '', true) }
   return body ? { body: templates.text(body) } : {}
 }

@@ -24,12 +24,23 @@ import { loadOf, seconds } from './timing/loads.ts'
 export const importer: Importer = {
   name: 'jmeter',
   title: 'JMeter test plan',
-  recognises: ({ text }) => text.trimStart().startsWith('<') && text.slice(0, 8192).includes('<jmeterTestPlan'),
+  recognises: ({ text }) =>
+    (text.trimStart().startsWith('<') ? /<jmeterTestPlan/ : /^<jmeterTestPlan/m).test(text.slice(0, 8192)),
   read(file, context) {
     const plan = readPlan(file.text)
     const values = new Values(new Set(descendants(plan).flatMap(namesOf)))
     const ledger = new Ledger(context.remarks)
-    const reading: Reading = { plan, context, ledger, values, data: {}, files: new Map(), sets: [], visits: 0 }
+    const reading: Reading = {
+      plan,
+      context,
+      ledger,
+      values,
+      data: {},
+      thresholds: {},
+      files: new Map(),
+      sets: [],
+      visits: 0,
+    }
     defineVariables(reading)
 
     const groups = plan.children.filter(isGroup)
@@ -59,6 +70,7 @@ export const importer: Importer = {
       setup: filled(setup),
       scenarios,
       teardown: filled(teardown),
+      thresholds: filled(reading.thresholds),
     }
     return { suite, files: reading.files }
   },

@@ -2,15 +2,19 @@
 
 import type { AnyNode } from 'acorn'
 import { isCredentialHeader, isSecretName } from '../../../../suite/notation/references.ts'
+import type { ImportContext } from '../../common/importer.ts'
 import type { Remarks } from '../../common/remarks.ts'
 import { GIVEN, moduleOf, WHOLE } from '../code/modules.ts'
 import { around, fileName, importsOf, isFunction, isRead, keyOf, placeOf, rootOf, type Source } from '../code/syntax.ts'
 import { API_MODULE } from './api-module.ts'
 import { Awaiting, type Edit } from './awaiting.ts'
+import { DATA_MODULE } from './data-module.ts'
+import { opened } from './opened.ts'
 
 const AMBIENT = ['__ENV', '__VU', '__ITER', 'open']
 /** Of answers. */
-const LACKING = /^(html|submitForm|clickLink|remote_ip|tls_version|ocsp|error_code)$/
+const LACKING = /^(html|submitForm|clickLink)$/
+const LACKING_FIELDS = /^(proto|remote_ip|remote_port|tls_version|tls_cipher_suite|ocsp)$/
 const LACKING_TIMES = /^(waiting|blocked|connecting|sending|receiving|tls_handshaking)$/
 const LACKING_PARAMETERS = /^(jar|auth|compression)$/
 
@@ -30,14 +34,16 @@ export class Rewrite {
   readonly metrics = new Map<string, string>()
   /** For the suite's reader. */
   readonly warnings = new Set<string>()
+  readonly #context: ImportContext
   readonly #remarks: Remarks
   readonly #awaiting: Awaiting
   readonly #names = new Map<Source, string>()
   readonly #api: string
   readonly #told = new Set<string>()
 
-  constructor(sources: readonly Source[], chores: readonly string[], remarks: Remarks) {
-    this.#remarks = remarks
+  constructor(sources: readonly Source[], chores: readonly string[], context: ImportContext) {
+    this.#context = context
+    this.#remarks = context.remarks
     this.#awaiting = new Awaiting(sources)
     const stem = stemOf(sources[0]!.path)
     this.entry = `${stem}.vajra.js`
@@ -54,7 +60,7 @@ export class Rewrite {
     ]
     this.files.set(this.entry, `${lines.join('\n')}\n`)
     for (const source of sources) this.files.set(this.#names.get(source)!, this.#rewritten(source))
-    this.files.set(this.#api, API_MODULE)
+    this.files.set(this.#api, API_MODULE + DATA_MODULE)
   }
 
   #linkTo(source: Source): string {
@@ -84,20 +90,18 @@ export class Rewrite {
     }
     const imports = source.program.body.flatMap((node) => this.#import(source, node, reads))
     if (imports.some(({ text }) => text.includes(' = lacking('))) ambient.push('lacking')
-    for (const name of ['open', 'require'].filter((one) => !declared.includes(one))) {
-      this.#lacks(
-        source,
-        `${name}()`,
-        reads.filter((node) => rootOf(node) === name),
-      )
-    }
+    const usesOf = (name: string) => (declared.includes(name) ? [] : reads.filter((node) => rootOf(node) === name))
+    const files = opened(source, usesOf('open'), this.#context)
+    edits.push(...files.edits)
+    this.#lacks(source, 'open()', files.others)
+    this.#lacks(source, 'require()', usesOf('require'))
     for (const node of source.nodes) this.#notice(source, node)
     let [text, at] = ['', 0]
     for (const edit of [...imports, ...edits].sort((a, b) => a.start - b.start)) {
       text += source.text.slice(at, edit.start) + edit.text
       at = edit.end
     }
-    text = (text + source.text.slice(at)).replace(/^#!/, '//')
+    text = files.imports + (text + source.text.slice(at)).replace(/^#!/, '//')
     // On the first line, so that all lines keep their numbers.
     return ambient.length === 0 ? text : `import { ${ambient.join(', ')} } from './${this.#api}'; ${text}`
   }
@@ -139,7 +143,7 @@ export class Rewrite {
   #lacks(source: Source, what: string, uses: readonly AnyNode[], at = uses[0]): void {
     if (at === undefined) return
     const way = what.startsWith('open(')
-      ? "import the file, `with { type: 'text' }`, or give it as `data`"
+      ? 'its file was not found, or its path is computed: write that out, and import again'
       : what.startsWith('.')
         ? 'the file cannot be read'
         : 'write that part anew, with a package or a module of Node.js'
@@ -167,6 +171,7 @@ export class Rewrite {
       if (key !== '' && GIVEN.get(module)?.includes(key) === false) this.#lacks(source, `${key} of ${module}`, [node])
       else if (LACKING.test(key) && parent?.type === 'CallExpression')
         this.#lacks(source, `${key}() of answers`, [node])
+      else if (LACKING_FIELDS.test(key)) this.#lacks(source, `${key} of answers`, [], node)
       else if (LACKING_TIMES.test(key) && keyOf(node.object) === 'timings')
         this.#lacks(source, `timings.${key}`, [], node)
       const isAsked =
@@ -181,6 +186,9 @@ export class Rewrite {
       const isLiteral = node.value.type === 'Literal' && typeof node.value.value === 'string'
       if (isLiteral && (isCredentialHeader(key) || isSecretName(key))) {
         this.warnings.add('the code seems to have a credential, which would travel with it: take that from __ENV')
+      }
+      if (key === 'cookies' && node.value.type === 'ObjectExpression') {
+        this.warnings.add('`cookies` of a request go in place of those that answers have set; k6 sent both')
       }
       const call = source.parents.get(parent)
       if (
