@@ -1,5 +1,6 @@
 /** Files of other tools, from the disk. */
 
+import { isUtf8 } from 'node:buffer'
 import { readFileSync, statSync } from 'node:fs'
 import { dirname, isAbsolute, relative, resolve } from 'node:path'
 import { messageOf, VajraError } from '../../../base/errors.ts'
@@ -29,7 +30,7 @@ export function readForeign(path: string): ForeignFile {
 
 /** UTF-16 too, as PowerShell saves what is copied. @throws VajraError FILE_UNREADABLE */
 export function foreignOf(name: string, bytes: Uint8Array): ForeignFile {
-  const text = textOfUtf16(bytes) ?? textOfBytes(bytes)
+  const text = textOfUtf16(bytes) ?? (isUtf8(bytes) ? new TextDecoder().decode(bytes) : textOfBytes(bytes))
   if (typeof text === 'string') return foreignFile(name, text.replace(/^\ufeff/, ''))
   throw new VajraError('FILE_UNREADABLE', `${name || 'the input'} ${text.message}`, { hint: text.hint })
 }
@@ -41,10 +42,18 @@ export function surroundingsOf({ name }: ForeignFile, into: string): Pick<Import
     pathOf: (path) => (isAbsolute(path) ? path : relative(into, whole(path)).replaceAll('\\', '/')),
     beside(path) {
       try {
-        return statSync(whole(path)).isFile() ? readForeign(whole(path)) : undefined
+        return statSync(whole(path)).isFile() ? namedFile(whole(path)) : undefined
       } catch {
         return undefined
       }
     },
   }
+}
+
+/** What is uploaded may be a picture, and data may be larger than what is imported. */
+function namedFile(path: string): ForeignFile {
+  const bytes = statSync(path).size <= LIMITS.importBytes ? readFileSync(path) : undefined
+  if (bytes !== undefined && isUtf8(bytes) && !bytes.includes(0)) return foreignOf(path, bytes)
+  const text = bytes && (textOfUtf16(bytes) ?? bytes.toString('latin1'))
+  return Object.assign(foreignFile(path, text ?? ''), { isBinary: true })
 }

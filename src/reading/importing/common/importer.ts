@@ -8,6 +8,8 @@ export interface ForeignFile {
   readonly text: string
   /** The text as JSON or YAML; undefined where it is neither. */
   readonly data: unknown
+  /** Of a file beside it that is not in UTF-8: `text` is then not what it holds, so it can be named and not copied. */
+  readonly isBinary?: boolean
 }
 
 export interface ImportContext {
@@ -22,6 +24,8 @@ export interface ImportContext {
   readonly environment?: string | undefined
   /** What becomes of pictures, styles, scripts and fonts in a recording. */
   readonly staticFiles: 'leave' | 'group'
+  /** Hosts in a recording that are of the application, beside the site of its pages. */
+  readonly ownHosts?: readonly string[] | undefined
 }
 
 /** A map of a suite, as docs/suite.md has it. Keys that are undefined are left out. */

@@ -20,7 +20,7 @@ const OF_AUTH = [
 ] as const
 
 const SCHEME = /^(?:Bearer|Basic|Token|JWT|ApiKey) +(?=\S)/i
-const USER = /^(\w+:\/\/)([^/?#:@]*):([^/?#]*)@/
+const USER = /^(\w+:\/\/)([^/?#:]*)(?::([^/?#]*))?@/
 
 class Replacer {
   readonly credentials: Credentials = new Map()
@@ -73,6 +73,18 @@ class Replacer {
   }
 }
 
+const isRelative = ({ url }: Written): boolean => !/^\w+:\/\//.test(String(url))
+
+/** A name without a password is a key, and so a secret itself. */
+function sendAsKey(name: string, requests: readonly Written[], remarks: Remarks): void {
+  for (const request of requests.filter(({ auth }) => auth === undefined)) {
+    const headers = mapOf(request.headers) ?? {}
+    headers.authorization ??= `Basic ${Buffer.from(`${name}:`).toString('base64')}`
+    request.headers = headers
+    remarks.comment(headers, 'the name in the address is a key: it and a colon, in base64', 'authorization')
+  }
+}
+
 /** @param prefix of the variables whose values the file has */
 export function takeOutCredentials(suite: Written, remarks: Remarks, prefix: string): Credentials {
   const variables = mapOf(suite.variables) ?? {}
@@ -82,7 +94,10 @@ export function takeOutCredentials(suite: Written, remarks: Remarks, prefix: str
     const [whole, scheme = '', username, password] = USER.exec(String(holder[key])) ?? []
     if (whole === undefined) continue
     holder[key] = scheme + String(holder[key]).slice(whole.length)
-    holder.auth ??= { basic: { username: percentDecoded(username!), password: percentDecoded(password!) } }
+    const name = percentDecoded(username!)
+    if (password) holder.auth ??= { basic: { username: name, password: percentDecoded(password) } }
+    else if (holder.auth === undefined && name !== '')
+      sendAsKey(name, holder === suite ? requests.filter(isRelative) : [holder], remarks)
   }
   for (const holder of [...partsOf(suite), ...requests]) {
     for (const [path, key, name] of OF_AUTH) {
