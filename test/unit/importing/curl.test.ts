@@ -81,7 +81,7 @@ describe('importing curl commands', () => {
   it('fills in what a script sets, and leaves the rest and its secrets to the environment', () => {
     const script = `#!/bin/sh\nBASE=${AT}\nexport TOKEN=hunter2\ncurl "$BASE/a/\${ID}" -H "Authorization: Bearer $TOKEN"`
     const { requests, suite } = of(script)
-    assert.deepEqual(requests, [{ url: '/a/{{env.ID}}', headers: { authorization: 'Bearer env:TOKEN' } }])
+    assert.deepEqual(requests, [{ url: '/a/{{raw:env.ID}}', headers: { authorization: 'Bearer env:TOKEN' } }])
     assert.deepEqual(suite.env, ['ID'])
   })
 

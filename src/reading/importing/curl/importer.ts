@@ -2,11 +2,11 @@
 
 import { VajraError } from '../../../base/errors.ts'
 import { LIMITS } from '../../../base/limits.ts'
-import { isSecretName } from '../../../suite/notation/references.ts'
 import type { Draft, ForeignFile, ImportContext, Importer, Written } from '../common/importer.ts'
 import { firstLoad } from '../common/remarks.ts'
+import { isSecret } from '../common/secrets.ts'
 import { mark } from '../recorded/marks.ts'
-import { envOf, METHODS, RequestWriter, ROOM, type Sent, uploadDoubts } from '../recorded/writer.ts'
+import { envOf, METHODS, RequestWriter, ROOM, type Sent } from '../recorded/writer.ts'
 import { optionsOf } from './options.ts'
 import { CurlRequest } from './request.ts'
 import { bashCommand, type Command, cmdCommand, type Lookup, matchAt } from './words.ts'
@@ -14,6 +14,8 @@ import { bashCommand, type Command, cmdCommand, type Lookup, matchAt } from './w
 /** Behind a prompt, or where its output is kept. */
 const CURL = /(?:[$%>] +|[A-Z]:\\[^>\n]{0,200}> ?)?(\w{1,64}="?\$\( ?)?(?:sudo |time )?curl(?:\.exe)?(?=\s)/y
 const ASSIGNMENT = /(?:\$ )?(?:export |set |readonly |local )?([A-Za-z_]\w*)=/y
+/** In the name of a variable: not that of `KEYWORD` or `AUTHOR`. */
+const SECRET_WORD = /secret|passw|token|cred|(key|pass|auth)(?![a-z])/i
 /** What does nothing to requests. */
 const IDLE = /(?:#|(?:```|~~~)|(?:rem|@?echo|printf|set -\w+)\b)[^\n|]*(?=\n|$)|#[^\n]*/iy
 
@@ -87,8 +89,9 @@ class Script {
 
   /** What the script itself sets is filled in, but for secrets. */
   readonly #lookup: Lookup = (name, otherwise) => {
-    const value = isSecretName(name) ? undefined : (this.#values.get(name) ?? otherwise)
-    return value ?? mark(`env.${/^\d/.test(name) ? `ARGUMENT_${name}` : name}`)
+    const value = this.#values.get(name) ?? otherwise
+    const isHidden = (SECRET_WORD.test(name) && !/^https?:\/\/[^@?]*$/.test(value ?? '')) || isSecret(name, value ?? '')
+    return value !== undefined && !isHidden ? value : mark(`env.${/^\d/.test(name) ? `ARGUMENT_${name}` : name}`)
   }
 
   steps(): Written[] {
@@ -156,7 +159,7 @@ class Script {
         const step = { http: { ...http, ...structuredClone(settings) } }
         this.#room -= JSON.stringify(step).length
         this.#steps.push(step)
-        const all = new Set([...doubt, ...shellDoubts, ...request.doubts, ...doubts, ...uploadDoubts(one.body)])
+        const all = new Set([...doubt, ...shellDoubts, ...request.doubts, ...doubts])
         if (all.size > 0) remarks.look(step, [...all].join('; '))
         else remarks.carried()
       }

@@ -22,7 +22,12 @@ const WITH_VALUE =
   parallel-max pass pinnedpubkey preproxy proto proto-default proto-redir proxy proxy-cacert proxy-cert proxy-header
   proxy-key proxy-user quote range rate referer request request-target resolve retry retry-delay retry-max-time
   service-name socks4 socks4a socks5 socks5-hostname speed-limit speed-time stderr telnet-option time-cond tls-max
-  tls13-ciphers trace trace-ascii unix-socket upload-file url url-query user user-agent variable write-out`)
+  tls13-ciphers trace trace-ascii unix-socket upload-file url url-query user user-agent variable write-out
+  dns-ipv4-addr dns-ipv6-addr ech egd-file ftp-account ftp-alternative-to-user ftp-method ftp-ssl-ccc-mode
+  happy-eyeballs-timeout-ms haproxy-clientip hostpubmd5 hostpubsha256 ip-tos ipfs-gateway keepalive-cnt mail-auth
+  proxy-capath proxy-cert-type proxy-ciphers proxy-crlfile proxy-key-type proxy-pass proxy-pinnedpubkey
+  proxy-service-name proxy-tls13-ciphers proxy-tlsauthtype proxy-tlspassword proxy-tlsuser proxy1.0 pubkey random-file
+  sasl-authzid socks5-gssapi-service tftp-blksize tlsauthtype tlspassword tlsuser trace-config vlan-priority`)
 
 /** About what curl prints and keeps, or what is so in a suite anyway. */
 export const HARMLESS = names(`basic cookie-jar create-dirs disable dump-header fail fail-early fail-with-body globoff
@@ -30,20 +35,42 @@ export const HARMLESS = names(`basic cookie-jar create-dirs disable dump-header 
   remote-name-all remote-time show-error show-headers silent stderr tcp-nodelay trace trace-ascii trace-time verbose
   write-out`)
 
+/** Without a value, beside those that have a letter or are harmless. */
+const SWITCHES = names(`anyauth compressed digest http2 http2-prior-knowledge http3 location-trusted negotiate ntlm
+  path-as-is ssl`)
+
+const KNOWN = new Set([...SHORT.values(), ...WITH_VALUE, ...HARMLESS, ...SWITCHES])
+
+/** curl takes the beginning of a name, where no other begins so. */
+function longName(written: string): string {
+  const [only, ...more] = KNOWN.has(written) ? [] : [...KNOWN].filter((name) => name.startsWith(written))
+  return only !== undefined && more.length === 0 ? only : written
+}
+
+/** Nobody writes `100` for a host, which curl would read as 0.0.0.100. */
+const looksLikeUrl = (word: string): boolean =>
+  /^(https?:\/\/|localhost\b|\uFDD0|[\w.-]+(\.\w+\/|:\d+(\/|$)))/i.test(word)
+
 export type Option = readonly [name: string, value: string]
 
 /** By their long names, in order; a word that is no option is a `url`. `--next` begins another list. */
 export function optionsOf(words: readonly string[]): Option[][] {
   const lists: Option[][] = [[]]
   let at = 0
+  // What follows an option that is not known here is its value rather than a host to fire at.
+  const takesValue = (name: string) =>
+    WITH_VALUE.has(name) ||
+    (!KNOWN.has(name) && !words[at]?.startsWith('-') && !looksLikeUrl(words[at] ?? '') && words.some(looksLikeUrl))
   const add = (name: string, joined: string | undefined) => {
     if (name === 'next') lists.push([])
-    else lists.at(-1)!.push([name, WITH_VALUE.has(name) ? (joined ?? words[at++] ?? '') : ''])
+    else if (name.startsWith('no-') && KNOWN.has(name.slice(3)))
+      lists.push(lists.pop()!.filter(([other]) => other !== name.slice(3)))
+    else lists.at(-1)!.push([name, takesValue(name) ? (joined ?? words[at++] ?? '') : ''])
   }
   while (at < words.length) {
     const word = words[at++]!
     const long = /^--([\w.-]+)(?:=(.*))?$/s.exec(word)
-    if (long) add(long[1]!, long[2])
+    if (long) add(longName(long[1]!), long[2])
     else if (word === '--' || word.trim() === '') continue
     else if (!word.startsWith('-')) add('url', word)
     else {

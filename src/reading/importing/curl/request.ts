@@ -3,9 +3,11 @@
 import { LIMITS } from '../../../base/limits.ts'
 import { isCredentialHeader } from '../../../suite/notation/references.ts'
 import type { ImportContext, Written } from '../common/importer.ts'
-import { hasMarks, mark, splitMarks, templateOf } from '../recorded/marks.ts'
-import { type Body, headerOf, type Pair, type Part, partsOf, type Sent } from '../recorded/writer.ts'
+import { encoded, hasMarks, templateOf } from '../recorded/marks.ts'
+import { type Body, headerOf, type Pair, type Part, partsOf, type Sent, uploadDoubts } from '../recorded/writer.ts'
+import { formField } from './form-field.ts'
 import { HARMLESS, type Option } from './options.ts'
+import type { Input } from './words.ts'
 
 const DATA = ['data', 'data-ascii', 'data-binary', 'data-raw', 'data-urlencode', 'json']
 const AS_HEADER = { 'user-agent': 'user-agent', referer: 'referer' }
@@ -13,10 +15,9 @@ const AS_HEADER = { 'user-agent': 'user-agent', referer: 'referer' }
 /** `env:NAME` for a text that is a variable alone, or one behind a scheme. */
 const asReference = (text: string): string => text.replace(/^([A-Za-z][\w-]* )?\uFDD0env\.(\w+)\uFDD1$/, '$1env:$2')
 
-const encoded = (text: string): string =>
-  splitMarks(text.toWellFormed())
-    .map((part, index) => (index % 2 ? mark(part) : encodeURIComponent(part)))
-    .join('')
+/** curl sends the octets that the shell gave it, and a suite one for each character of a header. */
+const asOctets = (text: string): string =>
+  text.replaceAll(/[^\0-\x7f\uFDD0\uFDD1]+/g, (run) => Buffer.from(run).toString('latin1'))
 
 function cut(text: string, by: string): [string, string | undefined] {
   const at = text.indexOf(by)
@@ -27,10 +28,10 @@ export class CurlRequest {
   readonly doubts: string[] = []
   readonly #options: readonly Option[]
   readonly #context: ImportContext
-  readonly #input: string | undefined
+  readonly #input: Input | undefined
   readonly #asked = new Set<string>()
 
-  constructor(options: readonly Option[], input: string | undefined, context: ImportContext) {
+  constructor(options: readonly Option[], input: Input | undefined, context: ImportContext) {
     this.#options = options
     this.#input = input
     this.#context = context
@@ -53,7 +54,7 @@ export class CurlRequest {
   read(): { sent: Sent[]; settings: Written } {
     const headers = this.#headers()
     const isGet = this.#has('get')
-    const upload = this.#last('upload-file')
+    const uploads = this.#all('upload-file').map(([, path]) => path)
     const data = this.#data(isGet)
     const parts = this.#all('form', 'form-string').map((option) => this.#part(option))
     const implied = (name: string, value: string) => {
@@ -65,23 +66,31 @@ export class CurlRequest {
     let body: Body | undefined = isGet ? undefined : data
     const written = body && 'text' in body ? partsOf(body.text, headerOf(headers, 'content-type') ?? '') : parts
     if (written?.length) body = { parts: written }
-    if (upload !== undefined) body = this.#file(upload)
-    const usual = this.#has('head') ? 'HEAD' : upload !== undefined ? 'PUT' : body ? 'POST' : 'GET'
-    const method = this.#last('request')?.toUpperCase() ?? usual
+    if (written !== parts) this.doubts.push(...uploadDoubts(body))
+    const asked = this.#last('request')?.toUpperCase() ?? (this.#has('head') ? 'HEAD' : undefined)
     const query = this.#all('url-query').map(([, value]) =>
       value.startsWith('+') ? value.slice(1) : this.#urlencoded(value),
     )
     if (isGet && data && 'text' in data) query.unshift(data.text)
-    const urls = this.#all('url').map(([, url]) => this.#url(url, query.join('&'), upload))
+    // Each upload goes with one URL, in their order.
+    const requests = this.#all('url').map(([, url], index) => {
+      const upload = uploads[index]
+      const own = upload === undefined ? body : this.#file(upload)
+      return {
+        method: asked ?? (upload !== undefined ? 'PUT' : own ? 'POST' : 'GET'),
+        url: this.#url(url, query.join('&'), upload),
+        body: own && 'text' in own && own.text === '' ? undefined : own,
+      }
+    })
     const settings = this.#settings(headers)
     const others = new Set(
       this.#options.map(([name]) => name).filter((name) => !this.#asked.has(name) && !HARMLESS.has(name)),
     )
     if (others.size > 0) this.doubts.push(`not carried over: ${[...others].map((name) => `--${name}`).join(', ')}`)
-    if (body && 'text' in body && body.text === '') body = undefined
+    if (headerOf(headers, 'user-agent') === '\0') this.doubts.push('a suite always sends a `user-agent`')
     // A header without a value takes away what curl would send.
     const kept = headers.filter(([, value]) => value !== '\0')
-    return { sent: urls.map((url) => ({ method, url, headers: kept, body })), settings }
+    return { sent: requests.map((request) => ({ ...request, headers: kept })), settings }
   }
 
   #url(written: string, query: string, upload: string | undefined): string {
@@ -95,6 +104,10 @@ export class CurlRequest {
     }
     if (/<[\w-]+>|\{[\w-]+\}/.test(url.replace(/\/\/[^/]*/, '')))
       this.doubts.push('the URL seems to have a placeholder: fill it in')
+    // The shell encodes nothing: a variable may be several segments, or a whole query.
+    url = url.replace(/(?<=^(?:\w+:\/\/)?[^/?:]+(?::[^/?]+)?)[/?].*/s, (rest) =>
+      rest.replaceAll('\uFDD0env.', '\uFDD0raw:env.'),
+    )
     if (upload !== undefined && /^[^?]*\/$/.test(url)) url += encoded(upload.split(/[\\/]/).at(-1)!)
     return query === '' ? url : `${url}${url.includes('?') ? '&' : '?'}${query.replaceAll(' ', '%20')}`
   }
@@ -112,7 +125,7 @@ export class CurlRequest {
     })
     for (const [option, name] of Object.entries(AS_HEADER)) {
       const value = this.#last(option)?.replace(/;auto$/, '')
-      if (value && headerOf(headers, name) === undefined) headers.push([name, value])
+      if (value !== undefined && headerOf(headers, name) === undefined) headers.push([name, value || '\0'])
     }
     const range = this.#last('range')
     if (range) headers.push(['range', `bytes=${range}`])
@@ -123,7 +136,10 @@ export class CurlRequest {
     if (cookies.some(isLiteral)) headers.push(['cookie', cookies.filter(isLiteral).join('; ')])
     if (!cookies.every(isLiteral))
       this.doubts.push('files of cookies are not read: it has those that earlier steps were given')
-    return headers.map(([name, value]) => [name, isCredentialHeader(name) ? this.#credential(value, name) : value])
+    return headers.map(([name, value]) => [
+      name,
+      isCredentialHeader(name) ? this.#credential(value, name) : asOctets(value),
+    ])
   }
 
   /** A credential is one reference, so that one which is put together needs a variable of its own. */
@@ -144,12 +160,8 @@ export class CurlRequest {
     const isAsItIs = (option: string) => option === 'data-binary' || option === 'json'
     if (all.length === 1 && !isGet && isFile(name, value)) {
       // -d takes the line breaks out of a file, which only to JSON is all the same.
-      const text = isAsItIs(name)
-        ? undefined
-        : value === '@-'
-          ? this.#input
-          : this.#context.beside(value.slice(1))?.text
-      if (text === undefined || (value !== '@-' && /^\s*[{[]/.test(text))) return this.#file(value.slice(1))
+      const file = this.#file(value.slice(1))
+      if ('file' in file && (isAsItIs(name) || !this.#hasBreaks(value.slice(1)))) return file
     }
     const pieces = all.map(([option, text]) => {
       if (option === 'data-urlencode') return this.#urlencoded(text)
@@ -164,13 +176,25 @@ export class CurlRequest {
     return (name && `${name}=`) + encoded(sign === '@' ? this.#text(rest) : rest)
   }
 
-  #text(path: string): string {
-    const text = path === '-' ? this.#input : this.#context.beside(path)?.text
-    if (text === undefined) this.doubts.push(lacking(path))
-    return text ?? ''
+  #pathOf(path: string): string {
+    return path === '-' && this.#input !== undefined && 'path' in this.#input ? this.#input.path : path
   }
 
-  #file(path: string): { file: string } | { text: string } {
+  #hasBreaks(path: string): boolean {
+    const file = this.#context.beside(this.#pathOf(path))!
+    return !file.isBinary && /[\r\n]/.test(file.text) && !/^\s*[{[]/.test(file.text)
+  }
+
+  #text(written: string): string {
+    const path = this.#pathOf(written)
+    const file = path === '-' ? this.#input : this.#context.beside(path)
+    if (file !== undefined && 'text' in file && !('isBinary' in file)) return file.text
+    this.doubts.push(lacking(path))
+    return ''
+  }
+
+  #file(written: string): { file: string } | { text: string } {
+    const path = this.#pathOf(written)
     if (path === '-' || hasMarks(path) || this.#context.beside(path) === undefined) return { text: this.#text(path) }
     return { file: this.#context.pathOf(path) }
   }
@@ -178,18 +202,14 @@ export class CurlRequest {
   #part([option, text]: Option): Part {
     const [name, content = ''] = cut(text, '=')
     if (option === 'form-string') return { name, value: content }
-    const [first = '', ...more] = content.split(/;\s*(?=(?:type|filename)=)/)
-    const unquoted = (value: string) =>
-      /^".*"$/s.test(value) ? value.slice(1, -1).replaceAll(/\\(["\\])/g, '$1') : value
-    const { type, filename } = Object.fromEntries(
-      more.map((each) => cut(each, '=')).map(([key, value]) => [key, unquoted(value ?? '')]),
-    )
-    if (first.startsWith('<')) return { name, value: this.#text(unquoted(first.slice(1))), type, filename }
-    if (!first.startsWith('@')) return { name, value: unquoted(first), type, filename }
-    const path = unquoted(first.slice(1))
-    const file = this.#file(path)
+    const { sign, word, type, filename, isWhole } = formField(content)
+    if (!isWhole)
+      this.doubts.push('of a part, what stands behind a semicolon is left out, but for its type and filename')
+    if (sign === '<') return { name, value: this.#text(word), type, filename }
+    if (sign === '') return { name, value: word, type, filename }
+    const file = this.#file(word)
     if ('file' in file) return { name, ...file, type, filename }
-    return { name, value: file.text, type, filename: filename ?? path.split(/[\\/]/).at(-1) }
+    return { name, value: file.text, type, filename: filename ?? word.split(/[\\/]/).at(-1) }
   }
 
   #settings(headers: Pair[]): Written {
@@ -222,11 +242,16 @@ export class CurlRequest {
     const user = this.#last('user')
     if (user === undefined || headerOf(headers, 'authorization') !== undefined) return undefined
     // These never send the password as it is, and so must not the suite.
-    if (this.#options.some(([name]) => /^(digest|ntlm|negotiate|aws-sigv4)$/.test(name))) {
+    if (this.#options.some(([name]) => /^(anyauth|digest|ntlm|negotiate|aws-sigv4)$/.test(name))) {
       this.#asked.delete('user')
       return undefined
     }
     const [name, password] = cut(user, ':')
+    if (password === undefined && /^\uFDD0[^\uFDD0]*\uFDD1$/.test(name)) {
+      this.doubts.push('a variable has both name and password of -u: set BASIC_CREDENTIALS to it, in base64')
+      headers.push(['authorization', 'Basic env:BASIC_CREDENTIALS'])
+      return undefined
+    }
     if (password === undefined) this.doubts.push('curl would ask for the password: set PASSWORD')
     if (password === '') {
       this.doubts.push('the name of -u is a key: set BASIC_CREDENTIALS to it and a colon, in base64')

@@ -2,12 +2,14 @@
 
 import { mark } from '../recorded/marks.ts'
 
+/** A here-document or a here-string, or the file behind `<`. */
+export type Input = { readonly text: string } | { readonly path: string }
+
 export interface Command {
   readonly words: string[]
   /** Where the text goes on: at what has ended the command. */
   readonly end: number
-  /** Of a here-document. */
-  readonly input?: string | undefined
+  readonly input?: Input | undefined
   readonly doubts: string[]
 }
 
@@ -33,7 +35,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
 /** The inside of `$'…'`. Firefox writes octets of UTF-8 there, and characters of Latin-1 alike. */
 function unescaped(text: string): string {
   return text.replaceAll(
-    /((?:\\x[\da-fA-F]{2})+)|\\u([\da-fA-F]{4})|\\([0-7]{1,3})|\\(.)/gs,
+    /((?:\\x[\da-fA-F]{2})+)|\\(?:u|U0000)([\da-fA-F]{4})|\\([0-7]{1,3})|\\(.)/gs,
     (all, octets, unit, octal, one) => {
       if (unit || octal) return String.fromCharCode(unit ? Number.parseInt(unit, 16) : Number.parseInt(octal, 8))
       if (!octets) return ESCAPES[one] ?? (/['"\\?]/.test(one) ? one : all)
@@ -61,13 +63,19 @@ export function bashCommand(text: string, from: number, lookup: Lookup): Command
   let word: string | undefined
   let isQuoted = false
   let here: RegExpExecArray | null = null
+  let arrow: string | undefined
+  let input: Input | undefined
   let at = from
   const add = (piece: string, length: number) => {
     word = (word ?? '') + piece
     at += length
   }
   const next = (length: number) => {
-    if (word !== undefined) words.push(word)
+    if (word !== undefined && arrow === undefined) words.push(word)
+    else if (word !== undefined) {
+      input = arrow === '<' ? { path: word } : { text: `${word}\n` }
+      arrow = undefined
+    }
     word = undefined
     at += length
   }
@@ -77,13 +85,11 @@ export function bashCommand(text: string, from: number, lookup: Lookup): Command
     // Documents have blanks behind the backslash, which no shell would forgive.
     const joint = matchAt(isQuoted ? /\\\n/y : /[\\`][ \t]*\n(?:> )?/y, text, at)
     if (joint) at += joint[0].length
-    else if (variable) add(lookup(variable[1] ?? variable[2]!, variable[3]), variable[0].length)
+    else if (variable) add(expanded(variable, lookup, doubts), variable[0].length)
     else if (text.startsWith('$(', at) || (character === '`' && isQuoted)) {
       const end = character === '`' ? text.indexOf('`', at + 1) : closing(text, at + 1)
       if (end < 0) return undefined
-      const name = `OUTPUT_OF_${(/[a-z]\w*/i.exec(text.slice(at, end))?.[0] ?? 'command').toUpperCase()}`
-      doubts.push(`commands are not run: set ${name} to what the one in it prints`)
-      add(mark(`env.${name}`), end + 1 - at)
+      add(outputOf(text.slice(at, end), doubts), end + 1 - at)
     } else if (character === '"') {
       isQuoted = !isQuoted
       add('', 1)
@@ -97,6 +103,9 @@ export function bashCommand(text: string, from: number, lookup: Lookup): Command
     else if (text.startsWith('<<', at) && matchAt(HERE, text, at)) {
       here = matchAt(HERE, text, at)
       next(here![0].length)
+    } else if (word === undefined && matchAt(ARROW, text, at)) {
+      arrow = matchAt(ARROW, text, at)![0]
+      at += arrow.length
     } else if (word === undefined && matchAt(REDIRECTION, text, at)) next(matchAt(REDIRECTION, text, at)![0].length)
     // In documents, an ampersand within a URL is meant as a part of it.
     else if (character === '&' && word?.includes('?') && /\w/.test(text[at + 1] ?? '')) add('&', 1)
@@ -105,14 +114,42 @@ export function bashCommand(text: string, from: number, lookup: Lookup): Command
   }
   if (isQuoted) return undefined
   next(0)
-  if (here === null) return { words, end: at, doubts }
+  if (here === null) return { words, end: at, input, doubts }
   const rest = matchAt(new RegExp(`[^\\n]*\\n(.*?)^[ \\t]*${here[2]}$`, 'smy'), text, at)
   if (rest === null) return undefined
-  const expand = (_: string, bare?: string, braced?: string, otherwise?: string) => lookup(bare ?? braced!, otherwise)
-  const input = here[1] ? rest[1] : rest[1]!.replaceAll(new RegExp(VARIABLE.source, 'g'), expand)
-  return { words, end: at + rest[0].length, input, doubts }
+  const document = here[1] ? rest[1]! : expandedDocument(rest[1]!, lookup, doubts)
+  return { words, end: at + rest[0].length, input: { text: document }, doubts }
 }
 
+function expanded(
+  [whole, bare, braced, otherwise]: readonly (string | undefined)[],
+  lookup: Lookup,
+  doubts: string[],
+): string {
+  const name = bare ?? braced!
+  if (bare !== undefined || otherwise !== undefined || /^\$\{\w+(\}|:?\?)/.test(whole!)) return lookup(name, otherwise)
+  doubts.push(`the shell changes ${name} where it stands: set CHANGED_${name} to what comes of it`)
+  return mark(`env.CHANGED_${name}`)
+}
+
+function outputOf(command: string, doubts: string[]): string {
+  const name = `OUTPUT_OF_${(/[a-z]\w*/i.exec(command)?.[0] ?? 'command').toUpperCase()}`
+  doubts.push(`commands are not run: set ${name} to what the one in it prints`)
+  return mark(`env.${name}`)
+}
+
+const IN_DOCUMENT = new RegExp(`${VARIABLE.source}|\\\\[$\`\\\\\\n]|\\$\\([^)\\n]*\\)+`, 'g')
+
+/** A here-document whose word is in no quotes. */
+function expandedDocument(text: string, lookup: Lookup, doubts: string[]): string {
+  return text.replaceAll(IN_DOCUMENT, (whole, bare, braced, otherwise) => {
+    if (whole.startsWith('\\')) return whole.slice(1).replace('\n', '')
+    return whole.startsWith('$(') ? outputOf(whole, doubts) : expanded([whole, bare, braced, otherwise], lookup, doubts)
+  })
+}
+
+/** Not the bracket of a `<placeholder>`. */
+const ARROW = /<<<|<(?![<(]|[\w -]*\w>)/y
 const HERE = /<<-? ?(['"]?)(\w+)\1/y
 const REDIRECTION = /[\d&]?>>?(?:&\d|[ \t]*[^\s;|&)]+)/y
 

@@ -32,3 +32,9 @@ export function decoded(text: string): string | undefined {
     return undefined
   }
 }
+
+/** Percent-encoded around its marks. @param form for those, where their place does not encode them: `url:` */
+export const encoded = (text: string, form = ''): string =>
+  splitMarks(text.toWellFormed())
+    .map((part, index) => (index % 2 ? mark(part.includes(':') ? part : form + part) : encodeURIComponent(part)))
+    .join('')

@@ -2,8 +2,12 @@
 
 import { LIMITS } from '../../../base/limits.ts'
 import { isMap } from '../../../suite/notation/raw.ts'
+import { isCredentialHeader } from '../../../suite/notation/references.ts'
+import { percentDecoded } from '../../../suite/notation/url.ts'
+import { keepsDigits, keepsOrder, ownHeaderDoubts } from '../common/as-sent.ts'
 import type { Written } from '../common/importer.ts'
-import { decoded, hasMarks, mark, templateOf } from './marks.ts'
+import { isSecret, isSecretParameter, replaceFields, replaceParameters } from '../common/secrets.ts'
+import { decoded, encoded, hasMarks, mark, templateOf } from './marks.ts'
 
 export type Pair = readonly [name: string, value: string]
 
@@ -15,7 +19,11 @@ export interface Part {
   readonly type?: string | undefined
 }
 
-export type Body = { readonly text: string } | { readonly file: string } | { readonly parts: readonly Part[] }
+export type Body =
+  | { readonly text: string }
+  | { readonly file: string }
+  | { readonly bytes: Uint8Array }
+  | { readonly parts: readonly Part[] }
 
 /** Its texts may have marks, and its headers have names in lower case. */
 export interface Sent {
@@ -37,11 +45,6 @@ const DEEPEST = 16
 /** What steps may take of a suite as JSON: YAML indents them, and has comments. */
 export const ROOM = LIMITS.suiteBytes * 0.6
 
-const SECRET =
-  /pass(word|wd|phrase)(\d|_?confirm\w*)?\]?$|^(pwd|pass|token)$|secret$|api[-_]?key$|(access|refresh|auth|id|session)[-_]?token$/i
-
-export const isSecretField = (name: string): boolean => SECRET.test(name)
-
 export const headerOf = (headers: readonly Pair[], name: string): string | undefined =>
   headers.find(([each]) => each === name)?.[1]
 
@@ -57,7 +60,8 @@ export class RequestWriter {
     const headers = new Map<string, string[]>()
     for (const [name, value] of sent.headers) {
       if (/^:?[!#$%&'*+.^_`|~\w-]+$/.test(name) && /^[\t\x20-\x7e\x80-\xff\uFDD0\uFDD1]*$/.test(value)) {
-        headers.set(name, [...(headers.get(name) ?? []), templateOf(name === 'referer' ? this.#address(value) : value)])
+        headers.set(name, [...(headers.get(name) ?? []), templateOf(this.#header(name, value))])
+        this.#doubts.push(...ownHeaderDoubts(name, value))
       } else this.#doubts.push('a header with characters that headers cannot carry is left out')
     }
     const isBare = sent.method === 'GET' || sent.method === 'HEAD'
@@ -66,6 +70,8 @@ export class RequestWriter {
     const body = isBare || sent.body === undefined ? {} : this.#body(sent.body, type, fill)
     const isImplied = 'json' in body ? type === 'application/json' : 'form' in body && !type.includes(';')
     if (isImplied || 'multipart' in body) headers.delete('content-type')
+    if ('multipart' in body && /^multipart\/(?!form-data)/i.test(type))
+      headers.set('content-type', [templateOf(type.replace(/;\s*boundary=[^;]*/i, ''))])
     const written = [...headers].map(([name, values]) => [name, values.length === 1 ? values[0] : values])
     const http = {
       method: sent.method,
@@ -76,15 +82,25 @@ export class RequestWriter {
     return { http, doubts: [...new Set(this.#doubts)] }
   }
 
-  #address(url: string): string {
-    return url.replaceAll(
-      /([?&]([\w-]{1,64})=)([^&]+)/g,
-      (_, before, name, value) => before + this.#hidden(value, name),
-    )
+  #header(name: string, value: string): string {
+    if (name === 'referer') return this.#address(value, 'url:')
+    return !isCredentialHeader(name) && isSecretParameter(name, value) ? this.#secret(value, name) : value
+  }
+
+  /** A variable holds the value itself, which the suite encodes again. */
+  #address(url: string, form = ''): string {
+    const hidden = (written: string, name: string) => {
+      const value = decoded(written.replaceAll('+', ' ')) ?? written
+      return !hasMarks(value) && isSecretParameter(name, value)
+        ? this.#secret(value, percentDecoded(name), form)
+        : written
+    }
+    return replaceParameters(url, hidden).replaceAll(/(?<=\/)eyJ[\w.-]+/g, (segment) => this.#hidden(segment, ''))
   }
 
   #body(body: Body, type: string, fill: Fill): Written {
     if ('file' in body) return { body }
+    if ('bytes' in body) return { body: { file: this.#file(body.bytes, 'bin') } }
     if ('parts' in body) return { multipart: body.parts.map((part) => this.#part(part, fill)) }
     let isFilled = hasMarks(body.text)
     const field: Fill = (value, name) => {
@@ -94,7 +110,7 @@ export class RequestWriter {
     }
     const written = (/json/i.test(type) && jsonOf(body.text, field)) ||
       (/x-www-form-urlencoded/i.test(type) && formOf(body.text, field)) || {
-        body: templateOf(textOf(body.text, field)),
+        body: templateOf(field(replaceFields(body.text, field), '')),
       }
     if (isFilled || body.text.length <= LONGEST_BODY) return written
     return { body: { file: this.#file(body.text, 'json' in written ? 'json' : 'txt') } }
@@ -109,9 +125,9 @@ export class RequestWriter {
     return { ...named, file: this.#file(value, 'txt') }
   }
 
-  #file(text: string, ending: string): string {
+  #file(content: string | Uint8Array, ending: string): string {
     const name = `body-${this.files.size + 1}.${ending}`
-    this.files.set(name, text)
+    this.files.set(name, content)
     return name
   }
 
@@ -121,10 +137,16 @@ export class RequestWriter {
   }
 
   #hidden(value: string, field: string): string {
-    if (value === '' || hasMarks(value) || !isSecretField(field)) return value
+    if (isSecret(field, value)) return this.#secret(value, field)
+    // A text may have fields of its own, as a query of GraphQL has.
+    return replaceFields(value, (inner, name) => (isSecret(name, inner) ? this.#secret(inner, name) : inner))
+  }
+
+  #secret(value: string, field: string, form = ''): string {
+    if (hasMarks(value)) return value
     let name = this.#secrets.get(value)
     if (name === undefined) {
-      const words = field.replaceAll(/([a-z])([A-Z])/g, '$1_$2').match(/[a-z]\w*/gi) ?? []
+      const words = field.replaceAll(/([a-z])([A-Z])/g, '$1_$2').match(/[a-z]\w*/gi) ?? ['token']
       // The shell has PWD already.
       const stem = words.join('_').toUpperCase().slice(-40).replace(/^PWD$/, 'PASSWORD')
       const taken = new Set(this.#secrets.values())
@@ -133,7 +155,7 @@ export class RequestWriter {
       this.#secrets.set(value, name)
     }
     this.#doubts.push(`a secret is not written here: set ${name} in the environment of the nodes`)
-    return mark(`env.${name}`)
+    return mark(`${form}env.${name}`)
   }
 }
 
@@ -151,7 +173,9 @@ function jsonOf(text: string, fill: Fill): Written | undefined {
   } catch {
     return undefined
   }
-  if (typeof data !== 'object' || data === null || /[:,[]\s*-?\d{16}|"__proto__"|"<<"/.test(text)) return undefined
+  if (typeof data !== 'object' || data === null || /"__proto__"|"<<"/.test(text)) return undefined
+  const numbers = text.replaceAll(/"[^"\\]*(?:\\.[^"\\]*)*"/g, '').match(/-?\d[\d.eE+-]*/g) ?? []
+  if (!numbers.every(keepsDigits)) return undefined
   if (!isShallow(data, DEEPEST)) return undefined
   const walk = (value: unknown, key: string): unknown => {
     if (typeof value === 'string') return templateOf(fill(value, key))
@@ -181,27 +205,16 @@ function formOf(text: string, fill: Fill): Written | undefined {
     if (at < 1 || !name || value === undefined || name === '__proto__' || /\{\{|\uFDD0/.test(name)) return undefined
     pairs.push([name, value])
   }
+  // To Rails and PHP the order says which fields belong to one item of a list.
+  if (!keepsOrder(pairs.map(([name]) => name)) && pairs.some(([name]) => name.includes('[]'))) {
+    const written = pairs.map(([name, value]) => `${encoded(name)}=${encoded(fill(value, name), 'url:')}`)
+    return { body: templateOf(written.join('&')) }
+  }
   const fields = [...Map.groupBy(pairs, ([name]) => name)].map(([name, all]) => {
     const values = all.map(([, value]) => templateOf(fill(value, name)))
     return [name, values.length === 1 ? values[0] : values]
   })
   return { form: Object.fromEntries(fields) }
-}
-
-/** Fields as JSON, XML and forms have them. */
-const FIELDS = [
-  /("([\w-]{1,64})"\s{0,9}:\s{0,9}")((?:[^"\\]|\\.){1,4096})(?=")/g,
-  /(<(?:\w{1,32}:)?([\w-]{1,64})(?: [^<>]{0,300})?>)([^<]+)(?=<\/)/g,
-  /((?:^|&)([\w-]{1,64})=)([^&]+)/g,
-]
-
-/** A body that stays a text has its fields all the same. */
-function textOf(text: string, fill: Fill): string {
-  const field = (_: string, before: string, name: string, value: string) => before + fill(value, name)
-  return fill(
-    FIELDS.reduce((rest, pattern) => rest.replace(pattern, field), text),
-    '',
-  )
 }
 
 /** The parts of a body of `multipart/form-data`; undefined where it has none. */
