@@ -93,6 +93,16 @@ export const FLAGS = Object.freeze({
     choices: ['debug', 'info', 'warn', 'error', 'silent'],
   }),
 
+  // For `import`.
+  'own-host': listFlag(
+    {
+      describe: 'further hosts of a recording that are yours to load, beside the site of its pages',
+      placeholder: 'HOST',
+      separator: ',',
+    },
+    asText,
+  ),
+
   // For commands that take a suite.
   env: listFlag(
     {

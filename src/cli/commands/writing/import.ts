@@ -13,12 +13,13 @@ export const importCommand = defineCommand({
   positionals: [
     { name: 'file', describe: 'what to import, - for stdin; further ones are its environments', repeatable: true },
   ],
-  flags: ['from', 'into', 'environment', 'static', 'json'],
-  typedFlags: ['from', 'into', 'environment', 'static'],
+  flags: ['from', 'into', 'environment', 'static', 'own-host', 'json'],
+  typedFlags: ['from', 'into', 'environment', 'static', 'own-host'],
   examples: [
     ['vajra import artillery.yml --environment staging --into shop.yaml', 'with one of its environments'],
     ['vajra import shop.postman_collection.json staging.postman_environment.json', 'prints the suite'],
     ['vajra import checkout.har --static group', 'with pictures, styles and scripts'],
+    ['vajra import checkout.har --own-host api.shop-backend.example', 'with an API on another domain'],
     ['pbpaste | vajra import - --from curl', 'what a browser has copied'],
   ],
   async run({ positionals: [path = '-', ...others], settings }, context) {
@@ -30,7 +31,11 @@ export const importCommand = defineCommand({
     const { from: format, into, environment, json } = settings
     const file = path === '-' ? foreignOf('', await context.readStdin()) : readForeign(path)
     const given = { format, environment, others: others.map(readForeign), staticFiles: settings.static ?? 'leave' }
-    const imported = importSuite(file, { ...given, ...surroundingsOf(file, dirname(into ?? '')) })
+    const imported = importSuite(file, {
+      ...given,
+      ownHosts: settings['own-host'],
+      ...surroundingsOf(file, dirname(into ?? '')),
+    })
     const written = write(imported, into)
     if (json) context.stdout.write(jsonText(documentOf(imported, written)))
     else {

@@ -1,5 +1,6 @@
 /** Which entries of a recording become steps. */
 
+import { VajraError } from '../../../base/errors.ts'
 import { LIMITS } from '../../../base/limits.ts'
 import type { ImportContext } from '../common/importer.ts'
 import { headerOf, METHODS } from '../recorded/writer.ts'
@@ -59,10 +60,23 @@ function ownSite(requests: readonly Request[]): string {
   return sites.sort(([, a], [, b]) => b.length - a.length)[0]?.[0] ?? ''
 }
 
-function whyNot(request: Request, site: string, hasAnswers: boolean): string | undefined {
+/** Each is one host and none below it, so that a slip opens no stranger's. @throws VajraError OPTION_INVALID */
+function namedHosts(names: readonly string[], requests: readonly Request[]): Set<string> {
+  const hosts = names.flatMap((name) => {
+    const wanted = name.toLowerCase().replace(/^https?:\/\/|\/$/g, '')
+    const meant = requests.filter(({ url }) => url.host === wanted || url.hostname === wanted)
+    if (meant.length > 0) return meant.map(({ url }) => url.host)
+    const all = [...new Set(requests.map(({ url }) => url.host))]
+    const hint = `it has ${all.slice(0, 20).join(', ')}${all.length > 20 ? ', …' : ''}`
+    throw new VajraError('OPTION_INVALID', `--own-host: the recording has no request to ${name}`, { hint })
+  })
+  return new Set(hosts)
+}
+
+function whyNot(request: Request, site: string, named: ReadonlySet<string>, hasAnswers: boolean): string | undefined {
   const { url, method, status, headers } = request
-  if (siteOf(url) !== site)
-    return `a request to ${url.host}, which is not of ${site}: add it only if it is yours to load`
+  if (siteOf(url) !== site && !named.has(url.host))
+    return `a request to ${url.host}, which is not of ${site}: if it is yours to load, import with --own-host ${url.host}`
   if (status === 101) return 'a WebSocket: write a `websocket` step for it'
   if (request.answerType.includes('event-stream')) return 'a stream of events: write an `events` step for it'
   if (!METHODS.includes(method)) return 'a request with a method that suites do not have'
@@ -74,7 +88,10 @@ function whyNot(request: Request, site: string, hasAnswers: boolean): string | u
   return url.href.length > LIMITS.urlLength ? `a URL of more than ${LIMITS.urlLength} characters` : undefined
 }
 
-export function chooseVisits(entries: readonly Entry[], { remarks, staticFiles }: ImportContext): Visit[] {
+export function chooseVisits(
+  entries: readonly Entry[],
+  { remarks, staticFiles, ownHosts = [] }: ImportContext,
+): Visit[] {
   const requests = entries.filter((entry): entry is Request => {
     if (/^https?:$/.test(entry.url?.protocol ?? '')) return true
     const isSocket = /^wss?:$/.test(entry.url?.protocol ?? '')
@@ -83,6 +100,7 @@ export function chooseVisits(entries: readonly Entry[], { remarks, staticFiles }
     return false
   })
   const site = ownSite(requests)
+  const named = namedHosts(ownHosts, requests)
   // Tools that write requests alone have no answer to any.
   const hasAnswers = requests.some(({ status }) => status > 0)
   const inHeaders = new Set(
@@ -95,7 +113,7 @@ export function chooseVisits(entries: readonly Entry[], { remarks, staticFiles }
     const key = `${request.method} ${request.url.href}`
     const led = awaited.get(key)
     const isLeft = led === undefined && staticFiles === 'leave' && isStatic(request)
-    const why = whyNot(request, site, hasAnswers)
+    const why = whyNot(request, site, named, hasAnswers)
     if (why !== undefined) {
       remarks.leftOut(`entry ${request.number}`, why)
       continue

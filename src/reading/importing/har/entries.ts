@@ -51,6 +51,9 @@ function entryOf(raw: RawMap, number: number, start: number): Entry {
   const type = headerOf(headers, 'content-type') ?? textOf(posted.mimeType)
   const body = bodyOf(posted, type)
   if (body && type && headerOf(headers, 'content-type') === undefined) headers.push(['content-type', type])
+  // Tools that are no browsers may have cookies in their list alone.
+  if (headerOf(headers, 'cookie') === undefined)
+    for (const [name, value] of pairsOf(request.cookies)) headers.push(['cookie', `${name}=${value}`])
   const answerHeaders = headersOf(response.headers)
   const location = headerOf(answerHeaders, 'location') ?? textOf(response.redirectURL)
   const status = Number(textOf(response.status))
@@ -95,7 +98,9 @@ const formOf = (pairs: readonly Pair[]): string =>
   new URLSearchParams(pairs.map((pair): [string, string] => [...pair])).toString()
 
 function bodyOf(posted: RawMap, type: string): Body | undefined {
-  const text = posted.encoding === 'base64' ? fromBase64(textOf(posted.text)) : textOf(posted.text)
+  const isEncoded = (posted.encoding ?? posted._encoding) === 'base64'
+  const text = isEncoded ? fromBase64(textOf(posted.text)) : textOf(posted.text)
+  if (isEncoded && /[\0\uFFFD]/.test(text)) return { bytes: Buffer.from(textOf(posted.text), 'base64') }
   const parts = partsOf(text, type)
   if (parts !== undefined) return { parts }
   if (text !== '') return { text }

@@ -23,8 +23,8 @@ export const importer: Importer = {
 const LEAST_THINK_MS = 500
 const LONG_THINK_MS = 60_000
 
-/** What the jar and the connection set, and what asks about a cache that load has not. */
-const NOT_SENT = /^(:.*|cookie|if-none-match|if-modified-since|proxy-connection|te)$/
+/** What the jar and the connection set, what was for a proxy, and what asks about a cache that load has not. */
+const NOT_SENT = /^(:.*|cookie|if-none-match|if-modified-since|proxy-connection|proxy-authorization|te)$/
 /** The same in every visit, whatever answers say. */
 const CONSTANT = /^(accept.*|user-agent|sec-.*|content-.*|host|origin|cache-control|priority)$/
 
@@ -88,8 +88,11 @@ function stepOf(visit: Visit, writer: RequestWriter, correlation: Correlation): 
   const { first, hops } = visit
   correlation.hasGuessed = false
   const url = correlation.address(first.url)
+  const isPacked = /gzip|deflate|br|zstd/.test(headerOf(first.headers, 'content-encoding') ?? '')
+  const isUnpacked = isPacked && first.body !== undefined && !('bytes' in first.body) && !first.lacksBody
   const headers = first.headers
     .filter(([name, value]) => !NOT_SENT.test(name) && !(name === 'host' && value.startsWith(first.url.hostname)))
+    .filter(([name]) => !(isUnpacked && name === 'content-encoding'))
     .map(([name, value]): Pair => {
       if (CONSTANT.test(name)) return [name, value]
       const [, scheme = '', rest = value] = /^(Bearer |Token )(.+)$/i.exec(value) ?? []
@@ -103,6 +106,7 @@ function stepOf(visit: Visit, writer: RequestWriter, correlation: Correlation): 
   doubts.push(...uploadDoubts(first.body))
   if (first.lacksBody)
     doubts.push('the recording does not have the body as it was sent: give it as `body: { file: … }`')
+  if (isUnpacked) doubts.push('the recording has the body unpacked, and so it is sent: without `content-encoding`')
   if (correlation.hasGuessed) doubts.push('a short id is taken from an earlier answer, because their names agree')
   if (status === 304) doubts.push('the browser had it already (304): here all of it is asked for')
   if (status >= 400) doubts.push(`it was answered with ${status} in the recording, so that is expected`)
