@@ -1,9 +1,11 @@
 /** The body of a request, under the key that a suite has for its kind. */
 
 import { isMap } from '../../../suite/notation/raw.ts'
+import { keepsDigits, keepsOrder } from '../common/as-sent.ts'
 import type { ImportContext, Written } from '../common/importer.ts'
+import { isSecret, replaceFields } from '../common/secrets.ts'
 import type { Body, Field } from './collection.ts'
-import { CLOSE, holdsSecret, MARK, mark, OPEN, type Scope, type Values } from './values.ts'
+import { CLOSE, MARK, mark, OPEN, type Scope, type Values } from './values.ts'
 
 export interface Writing {
   readonly values: Values
@@ -19,28 +21,59 @@ const DEEPEST_JSON = 12
 /** A text, a comment, a value outside of texts, or a number. */
 const JSON_TOKEN = /"(?:[^"\\]|\\.)*"?|\/\/[^\n]*|\/\*[\s\S]*?(?:\*\/|$)|\uFDD0[^\uFDD1]*\uFDD1|-?\d[\d.eE+-]*/g
 
-/** @param type that of the request's header, where it has one */
+/** @param type that of the request's header, where it has one; empty where it is to have none */
 export function writeBody(body: Body, type: string | undefined, writing: Writing): { keys: Written; type?: string } {
-  const { values, scope, files } = writing
-  if (body.kind === 'file') {
-    const file = fileOf(body.path, writing)
-    return { keys: file === undefined ? {} : { body: { file } } }
+  const { values, scope } = writing
+  switch (body.kind) {
+    case 'file': {
+      const file = fileOf(body.path, writing)
+      return { keys: file === undefined ? {} : { body: { file } } }
+    }
+    case 'text':
+      return writeText(values.fill(body.text, scope), body.type, type, writing)
+    case 'graphql': {
+      // Values are put into the query before it becomes a text of JSON.
+      const quoted = (text: string) => JSON.stringify(values.fill(text, scope))
+      const members = [
+        `"query":${quoted(body.query)}`,
+        ...(body.operation ? [`"operationName":${quoted(body.operation)}`] : []),
+        ...(body.variables.trim() ? [`"variables":${values.fill(body.variables, scope)}`] : []),
+      ]
+      return writeText(`{${members.join(',')}\n}`, 'application/json', type, writing)
+    }
+    default: {
+      const parts = body.fields.flatMap((field) => partOf(field, writing))
+      if (parts.length === 0) return { keys: {} }
+      if (body.kind === 'form' || keepsOrder(parts.map(([name]) => name)))
+        return { keys: { [body.kind]: byName(parts) } }
+      return { keys: { multipart: parts.map(([name, part]) => ({ name, ...(isMap(part) ? part : { value: part }) })) } }
+    }
   }
-  if (body.kind !== 'text') {
-    const parts = body.fields.flatMap((field) => partOf(field, writing))
-    return { keys: parts.length === 0 ? {} : { [body.kind]: byName(parts) } }
-  }
-  const marked = withoutSecrets(values.fill(body.text, scope), values)
+}
+
+/** @param own the type that the client takes the text for */
+function writeText(
+  filled: string,
+  own: string,
+  type: string | undefined,
+  { values, files }: Writing,
+): { keys: Written; type?: string } {
+  const isJson = /json/i.test(type || own)
+  const plain = isJson ? withoutComments(filled) : filled
+  // In the text, so that JSON with a slip in it, XML and forms that were typed have no secrets either.
+  const marked = replaceFields(plain, (value, name) => hidden(name, value, values)).replaceAll(
+    /("([\w.-]{1,64})"\s{0,9}:\s{0,9})(\d+|\uFDD0[^\uFDD1]*\uFDD1)(?=\s*[,}])/g,
+    (_, before: string, name: string, value: string) => before + hidden(name, value, values),
+  )
   if (marked === '') return { keys: {} }
-  const isJson = /json/i.test(type ?? body.type)
-  const json = isJson ? readJson(marked) : undefined
+  const json = isJson && type !== '' ? readJson(marked, values) : undefined
   if (marked.length > LONGEST_INLINE && !marked.includes(OPEN) && files.size < 50) {
     const file = `body-${files.size + 1}.${isJson ? 'json' : 'txt'}`
     files.set(file, json === undefined ? marked : JSON.stringify(json))
-    return { keys: { body: { file } }, type: body.type }
+    return { keys: { body: { file } }, type: own }
   }
-  if (json === undefined) return { keys: { body: values.template(marked) }, type: body.type }
-  return { keys: { json: templates(json, values) }, ...(body.type !== 'application/json' && { type: body.type }) }
+  if (json === undefined) return { keys: { body: values.template(marked) }, type: own }
+  return { keys: { json: templates(json, values) }, ...(own !== 'application/json' && { type: own }) }
 }
 
 /** One value for a name that comes once, else a list. */
@@ -65,7 +98,14 @@ function partOf(field: Field, writing: Writing): (readonly [string, unknown])[] 
   const type = field.type ? { type: field.type } : undefined
   if (field.isFile) {
     const file = fileOf(field.value, writing)
-    return file === undefined ? [] : [[name, { file, ...type }]]
+    return file === undefined
+      ? []
+      : [
+          [
+            name,
+            { file, ...(field.filename && { filename: values.template(values.fill(field.filename, scope)) }), ...type },
+          ],
+        ]
   }
   const value = values.template(hidden(name, values.fill(field.value, scope), values))
   return [[name, type === undefined ? value : { value, ...type }]]
@@ -89,30 +129,33 @@ function fileOf(path: string, { context, scope, files }: Writing): string | unde
 
 function hidden(name: string, marked: string, values: Values): string {
   const literal = values.literal(marked)
-  const isSecret = holdsSecret(name) && literal !== '' && !literal.includes(OPEN)
-  return isSecret ? mark(`env.${values.secret(name, literal)}`) : marked
+  return !literal.includes(OPEN) && isSecret(name, literal) ? mark(`env.${values.secret(name, literal)}`) : marked
 }
 
-/** In the text, so that JSON with a slip in it, XML and forms that were typed have none either. */
-function withoutSecrets(marked: string, values: Values): string {
-  const hide = (_: string, before: string, name: string, value: string): string => before + hidden(name, value, values)
-  return marked
-    .replaceAll(/("([\w-]{1,64})"\s{0,9}:\s{0,9}")((?:[^"\\]|\\.)*)/g, hide)
-    .replaceAll(/(<([\w:-]{1,64})>)([^<\s]+)(?=<\/)/g, hide)
-    .replaceAll(/((?:^|&)([\w-]{1,64})=)([^&\s]+)/g, hide)
+/** As Postman sends it. In what is no JSON even then, two slashes may be those of a URL. */
+function withoutComments(marked: string): string {
+  const plain = marked.replaceAll(JSON_TOKEN, (token) => (token.startsWith('/') ? '' : token))
+  try {
+    JSON.parse(plain.replaceAll(MARK, '1'))
+    return plain
+  } catch {
+    return marked
+  }
 }
 
 /** Undefined where `json` would send something else than the text says. */
-function readJson(marked: string): object | undefined {
+function readJson(marked: string, values: Values): object | undefined {
   let isExact = true
-  const text = marked.replaceAll(JSON_TOKEN, (token) => {
-    if (token.startsWith('/')) return ' '
-    if (token.startsWith(OPEN)) return `"${OPEN}json:${token.slice(1, -1)}${CLOSE}"`
-    if (!token.startsWith('"') && String(Number(token)) !== token.replace(/\.0+$|(\.\d*[1-9])0+$/, '$1'))
-      isExact = false
-    return token
-  })
   try {
+    const text = marked.replaceAll(JSON_TOKEN, (token) => {
+      if (!token.startsWith(OPEN)) {
+        isExact &&= token.startsWith('"') || keepsDigits(token)
+        return token
+      }
+      // A value that is known and no JSON would end the run before its start.
+      if (values.literal(token) !== token) JSON.parse(values.literal(token))
+      return `"${OPEN}json:${token.slice(1, -1)}${CLOSE}"`
+    })
     const json: unknown = JSON.parse(text)
     return isExact && typeof json === 'object' && json !== null && fits(json, 0) ? json : undefined
   } catch {

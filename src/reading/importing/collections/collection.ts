@@ -26,11 +26,15 @@ export interface Field {
   /** The value is the path of a file. */
   readonly isFile?: boolean
   readonly type?: string
+  /** Under which a file is sent, where that is not its own. */
+  readonly filename?: string
 }
 
 export type Body =
   | { readonly kind: 'text'; readonly text: string; readonly type: string }
   | { readonly kind: 'form' | 'multipart'; readonly fields: readonly Field[] }
+  /** Its variables are JSON, as they were typed. */
+  | { readonly kind: 'graphql'; readonly query: string; readonly operation: string; readonly variables: string }
   | { readonly kind: 'file'; readonly path: string }
 
 export type Auth =
@@ -41,6 +45,7 @@ export type Auth =
       readonly secret: string
       /** As `oauth2` of a suite calls them. */
       readonly options: Readonly<Record<string, string>>
+      readonly differs?: string | undefined
     }
   | { readonly kind: 'other'; readonly name: string }
 
@@ -57,11 +62,17 @@ export interface Request {
   readonly place: string
   readonly method: string
   readonly url: string
-  /** Behind what the URL has, and not yet encoded. */
+  /** Behind what the URL has, and encoded where they are not yet. */
   readonly query: readonly Field[]
+  /** A `+` in the query of the URL is no blank. */
+  readonly encodesPlus?: boolean
   readonly headers: readonly Field[]
   readonly body: Body | undefined
+  /** The client adds no content type to those of the headers. */
+  readonly isUntyped: boolean
   readonly auth: Auth | undefined
+  /** Whether it sends the cookies of the jar, and puts those of its answer there. */
+  readonly cookies: { readonly sends: boolean; readonly keeps: boolean }
   readonly redirects: number
   readonly insecure: boolean
   /** The first that has a name wins. */
@@ -82,6 +93,9 @@ export interface Collection extends Folder {
 
 /** What both clients follow unless they are told otherwise. */
 export const REDIRECTS = 10
+
+export const AS_BEARER = 'the token of OAuth 2.0 is sent as `authorization: Bearer …`'
+export const NOT_FETCHED = 'the token of OAuth 2.0 is not fetched or renewed: only client credentials are'
 
 const DEEPEST = 32
 

@@ -2,10 +2,12 @@
 
 import { isCredentialHeader, looksLikeReference } from '../../../suite/notation/references.ts'
 import { RESERVED_HEADERS } from '../../../suite/notation/reserved-headers.ts'
+import { ownHeaderDoubts } from '../common/as-sent.ts'
 import type { Written } from '../common/importer.ts'
+import { isSecretParameter, replaceParameters } from '../common/secrets.ts'
 import { byName, nameOf, type Writing, writeBody } from './bodies.ts'
 import type { Auth, Field, Request } from './collection.ts'
-import { alone, holdsSecret, MARK, mark, OPEN } from './values.ts'
+import { alone, MARK, mark, OPEN } from './values.ts'
 
 const METHODS = /^(GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS)$/
 
@@ -15,16 +17,18 @@ export function writeRequest(request: Request, writing: Writing): Written | stri
   const method = values.literal(values.fill(request.method, scope)).toUpperCase() || 'GET'
   if (!METHODS.test(method)) return 'a request with a method that suites do not have'
   const authorised = request.auth === undefined ? {} : writeAuth(request.auth, writing)
-  const url = writeUrl(request.url, [...request.query, ...(authorised.query ?? [])], writing)
+  const url = writeUrl(request, [...request.query, ...(authorised.query ?? [])], writing)
   if (url === undefined) return 'a request without an address of HTTP whose host is known before the start'
   const replaced = authorised.header?.[0] ?? (authorised.auth && headerOf(request.auth))
   const headers = request.headers.flatMap((field) => writeHeader(field, replaced, writing))
   if (authorised.header !== undefined) headers.push(authorised.header)
-  const type = headers.find(([name]) => name === 'content-type')?.[1]
+  const type = headers.find(([name]) => name === 'content-type')?.[1] ?? (request.isUntyped ? '' : undefined)
   const hasNoBody = /^(GET|HEAD)$/.test(method)
   const body = request.body && writeBody(request.body, type, writing)
   const sendsBody = body !== undefined && Object.keys(body.keys).length > 0
   if (sendsBody && hasNoBody) scope.differences.add(`the body is left out: ${method} has none here`)
+  else if (sendsBody && type === '' && typeof body.keys.body !== 'string')
+    scope.differences.add('it was sent without a content type, and has that of its body here')
   if (type === undefined && body?.type && !hasNoBody) headers.push(['content-type', body.type])
   // That of parts has to name their boundary.
   const isOwnType = body?.keys.multipart !== undefined || (body?.keys.json !== undefined && type === 'application/json')
@@ -48,16 +52,25 @@ function headerOf(auth: Auth | undefined): string | undefined {
 function writeHeader(field: Field, replaced: string | undefined, writing: Writing): (readonly [string, string])[] {
   const { values, scope } = writing
   const name = nameOf(field.name, writing)?.trim().toLowerCase()
-  if (name === undefined || name === replaced || (RESERVED_HEADERS.includes(name) && name !== 'host')) return []
+  if (name === undefined || name === replaced) return []
+  for (const doubt of ownHeaderDoubts(name, field.value)) scope.differences.add(doubt)
+  if (RESERVED_HEADERS.includes(name)) return []
   const marked = values.fill(field.value, scope).trim()
   if (!/^[\w!#$%&'*+.^`|~-]+$/.test(name) || /[^\t\x20-\x7e\xa0-\xff]/.test(marked.replaceAll(MARK, ''))) {
     scope.differences.add(`the header ${name.slice(0, 40)} is left out: HTTP does not allow some of its characters`)
     return []
   }
-  if (isCredentialHeader(name) || looksLikeReference(marked)) {
-    return marked === '' ? [] : [[name, credential(name, marked, writing)]]
-  }
-  return [[name, values.template(marked)]]
+  if (isCredentialHeader(name)) return marked === '' ? [] : [[name, credential(name, marked, writing)]]
+  // As it stands it would be taken for a reference.
+  if (looksLikeReference(marked)) return [[name, values.template(values.named(name, marked))]]
+  return [[name, values.template(hidden(name, marked, writing))]]
+}
+
+function hidden(name: string, marked: string, { values }: Writing): string {
+  const literal = values.literal(marked)
+  return !literal.includes(OPEN) && isSecretParameter(name, literal)
+    ? mark(`env.${values.secret(name, literal)}`)
+    : marked
 }
 
 /** A template where answers give it; else a reference, behind its scheme. */
@@ -93,6 +106,7 @@ function writeAuth(auth: Auth, writing: Writing): Authorised {
     return {}
   }
   if (auth.kind === 'basic') return writeBasic(values.literal(fill(auth.username)), fill(auth.password), writing)
+  if (auth.differs !== undefined) scope.differences.add(auth.differs)
   if (auth.kind === 'client') {
     const options = Object.entries(auth.options).map(([key, text]) => [key, values.literal(fill(text))] as const)
     const given = Object.fromEntries(options.filter(([, value]) => value !== ''))
@@ -105,7 +119,6 @@ function writeAuth(auth: Auth, writing: Writing): Authorised {
     }
     return { auth: { oauth2: { ...given, clientSecret: reference('client_secret', fill(auth.secret), writing) } } }
   }
-  if (auth.differs !== undefined) scope.differences.add(auth.differs)
   const name = nameOf(auth.name, writing)
   const marked = fill(auth.value).trim()
   // Clients send nothing for a token that is empty.
@@ -133,21 +146,19 @@ function writeBasic(username: string, password: string, writing: Writing): Autho
   return { header: ['authorization', values.template(`Basic ${mark(`base64(${parts.join(', ')})`)}`)] }
 }
 
-function writeUrl(text: string, query: readonly Field[], writing: Writing): string | undefined {
+function writeUrl({ url: text, encodesPlus }: Request, query: readonly Field[], writing: Writing): string | undefined {
   const { values, scope } = writing
-  const added = query.map(({ name, value }) => [name, value].map((one) => encoded(values.fill(one, scope))).join('='))
-  const [given = ''] = values.fill(text, scope).trim().split('#')
-  const whole = added.length === 0 ? given : `${given}${given.includes('?') ? '&' : '?'}${added.join('&')}`
-  // Values are written out until the host is whole, and wherever they have signs that are not to be encoded.
-  let url = withHost(whole, writing).replaceAll(MARK, (one) =>
-    /[/?&=%#]/.test(values.literal(one)) ? values.literal(one) : one,
+  const added = query.map(({ name, value }) =>
+    (value === '' ? [name] : [name, value])
+      .map((one) => encoded(writtenOut(values.fill(one, scope), writing)))
+      .join('='),
   )
-  url = url.replace(/^(?:[^/?]*:\/\/)?[^/?]*/, (origin) => values.literal(origin).trim())
+  const [typed = ''] = writtenOut(values.fill(text, scope), writing).trim().split('#')
+  const given = encodesPlus ? typed.replace(/\?.*/s, (asked) => asked.replaceAll('+', '%2B')) : typed
+  const whole = added.length === 0 ? given : `${given}${given.includes('?') ? '&' : '?'}${added.join('&')}`
+  const url = withHost(whole, writing).replace(/^(?:[^/?]*:\/\/)?[^/?]*/, (origin) => values.literal(origin).trim())
   const [, scheme, host = '', rest = ''] = /^(?:([^/?]*):\/\/)?([^/?]*)(.*)$/s.exec(url) ?? []
-  const path = rest
-    .replaceAll(/([?&]([\w-]+)=)([^&\uFDD0]+)(?=&|$)/g, (all, before: string, name: string, value: string) =>
-      holdsSecret(name) ? before + mark(`env.${values.secret(name, value)}`) : all,
-    )
+  const path = replaceParameters(rest, (value, name) => hidden(name, value, writing))
     .split(/(\uFDD0[^\uFDD1]*\uFDD1)/)
     .map((part, index) =>
       index % 2 === 1 ? part : part.toWellFormed().replaceAll(/[^\x21-\x7e]+|[{}\\]/g, encodeURIComponent),
@@ -177,7 +188,16 @@ function withHost(marked: string, { values, scope }: Writing): string {
   return scheme + mark(`env.${own}`) + marked.slice(whole.length)
 }
 
+/** Values that have signs with a meaning in a URL, which a template would encode. */
+function writtenOut(marked: string, { values }: Writing): string {
+  return marked.replaceAll(MARK, (one) => {
+    const literal = values.literal(one)
+    return /[/?&=%#+;:,]/.test(literal) ? literal : one
+  })
+}
+
+/** As Insomnia does it: what is encoded already stays, and so do commas. */
 function encoded(marked: string): string {
-  const parts = marked.split(/(\uFDD0[^\uFDD1]*\uFDD1)/)
+  const parts = marked.split(/(\uFDD0[^\uFDD1]*\uFDD1|%[\da-f]{2}|,)/i)
   return parts.map((part, index) => (index % 2 === 1 ? part : encodeURIComponent(part.toWellFormed()))).join('')
 }

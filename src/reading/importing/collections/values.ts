@@ -6,11 +6,15 @@
 import { LIMITS } from '../../../base/limits.ts'
 import { BUILTIN_NAMES } from '../../../suite/answers/extractions.ts'
 import { escapeTemplate } from '../../../suite/templates/template.ts'
+import { isSecret, isSecretField } from '../common/secrets.ts'
 import { type Collection, type Piece, refusal, type Variables } from './collection.ts'
 
 export const OPEN = '\uFDD0'
 export const CLOSE = '\uFDD1'
 export const MARK = /\uFDD0([^\uFDD0\uFDD1]*)\uFDD1/g
+
+/** A name with a value in it, as `{{host_{{stage}}}}`. */
+const COMPOSED = /\{\{([\w.\uFDD0\uFDD1-]{1,200})\}\}/g
 
 /** Variables may name each other, and so double with each one. */
 const MOST_LOOK_UPS = 200_000
@@ -24,13 +28,6 @@ export function mark(expression: string): string {
 /** The expression of a text that is one value and nothing else. */
 export function alone(marked: string): string | undefined {
   return /^\uFDD0([^\uFDD0\uFDD1]*)\uFDD1$/.exec(marked)?.[1]
-}
-
-/** Narrower than what is hidden in reports: `author` and `keyword` are to keep their values. */
-export function holdsSecret(name: string): boolean {
-  return /(password|passwd|pwd|passphrase|secret|token|jwt|(api|secret|access|private).?key)(.?confirm(ation)?)?$/i.test(
-    name,
-  )
 }
 
 /** One request's view of the values. */
@@ -61,7 +58,12 @@ export class Values {
   }
 
   fill(text: string, scope: Scope, within: readonly string[] = []): string {
-    return this.join(this.#pieces(text), scope, within)
+    return this.join(this.#pieces(text), scope, within).replaceAll(COMPOSED, (whole, inner: string) => {
+      if (!inner.includes(OPEN)) return whole
+      const name = this.literal(inner)
+      if (!name.includes(OPEN)) return this.#lookUp(name, scope, within)
+      return this.#asked(name.replaceAll(MARK, ' $1 '), 'the name of a variable is not known before the start', scope)
+    })
   }
 
   join(pieces: readonly Piece[], scope: Scope, within: readonly string[] = []): string {
@@ -107,7 +109,7 @@ export class Values {
     const isDrawn = marked !== null && /\uFDD0(uuid|now|random)\b/.test(marked)
     const plain = isDrawn ? this.literal(marked) : ''
     const drawsOnly = isDrawn && !/\uFDD0(?!(uuid|now|random|randomItem)[.(\uFDD1])/.test(plain)
-    if (marked !== null && marked !== '' && !marked.includes(OPEN) && holdsSecret(name)) {
+    if (marked !== null && !marked.includes(OPEN) && isSecret(name, marked)) {
       this.#set.set(name, mark(`env.${this.secret(name, marked)}`))
     } else this.#set.set(name, drawsOnly ? this.#variable(name, plain, String(this.#names.size)) : marked)
   }
@@ -116,6 +118,11 @@ export class Values {
   secret(name: string, value = ''): string {
     const upper = name.replaceAll(/([a-z0-9])([A-Z])/g, '$1_$2').toUpperCase()
     return this.#name(upper, `environment ${value}`)
+  }
+
+  /** A variable of the suite for a text that cannot stand where it is wanted. */
+  named(name: string, marked: string): string {
+    return this.#variable(name, this.literal(marked), marked)
   }
 
   /** For where a credential stands. */
@@ -154,12 +161,15 @@ export class Values {
     const set = this.#set.get(name)
     if (typeof set === 'string') return set
     if (set === null) scope.differences.add(`${name} was set by code that is not carried over`)
-    const found = scope.variables.find((level) => level.has(name))?.get(name)
-    if (found === undefined) return this.#asked(name, `${name} has no value in the files`, scope)
-    if (within.includes(name) || within.length > DEEPEST) return this.#asked(name, `${name} names itself`, scope)
+    // One that names itself means that of the level below.
+    const levels = scope.variables.filter((level) => level.has(name))
+    const found = levels[within.filter((one) => one === name).length]?.get(name)
+    if (levels.length === 0) return this.#asked(name, `${name} has no value in the files`, scope)
+    if (found === undefined || within.length > DEEPEST) return this.#asked(name, `${name} names itself`, scope)
     const value = this.fill(found.value, scope, [...within, name])
-    const isSecret = found.secret === true || holdsSecret(name)
-    if (isSecret && !value.includes(OPEN)) return mark(`env.${this.secret(name, value)}`)
+    const literal = this.literal(value)
+    const isHidden = found.secret === true || isSecretField(name) || isSecret(name, literal)
+    if (isHidden && !literal.includes(OPEN)) return mark(`env.${this.secret(name, literal)}`)
     if (value === '') scope.differences.add(`${name} is empty`)
     // Clients put values in before a text is read, so these signs mean what they mean around it.
     return /[\uFDD0"\\\n]/.test(value) ? value : this.#variable(name, value, value)

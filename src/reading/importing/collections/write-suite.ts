@@ -31,7 +31,7 @@ export function writeSuite(collection: Collection, context: ImportContext): Draf
     ...(journey.target !== undefined && { target: journey.target }),
     ...(env.length > 0 && { env }),
     ...(Object.keys(variables).length > 0 && { variables }),
-    scenarios: [{ name, load: firstLoad(remarks), steps }],
+    scenarios: [{ name, load: firstLoad(remarks), ...(!journey.hasJar && { cookies: false }), steps }],
   }
   if (env.length > 0)
     remarks.comment(suite, 'secrets, and what the files have no value for: set them where the nodes run', 'env')
@@ -47,7 +47,10 @@ function requestsOf(folder: Folder): Request[] {
 class Journey {
   readonly values: Values
   readonly files = new Map<string, string>()
+  /** Cookies are kept for all requests or for none: for none, where no request sends what another has kept. */
+  readonly hasJar: boolean
   readonly #context: ImportContext
+  readonly #pieces: Collection['pieces']
   readonly #byId: ReadonlyMap<string, Request>
   /** Undefined for one that is begun, or left out. */
   readonly #steps = new Map<Request, Written | undefined>()
@@ -61,7 +64,10 @@ class Journey {
   constructor(collection: Collection, context: ImportContext) {
     this.values = new Values(collection.pieces)
     this.#context = context
-    this.#byId = new Map(requestsOf(collection).map((request) => [request.id, request]))
+    this.#pieces = collection.pieces
+    const requests = requestsOf(collection)
+    this.hasJar = requests.some(({ cookies }) => cookies.sends) && requests.some(({ cookies }) => cookies.keeps)
+    this.#byId = new Map(requests.map((request) => [request.id, request]))
   }
 
   steps(folder: Folder, depth: number): Written[] {
@@ -101,6 +107,9 @@ class Journey {
         return own
       },
     }
+    if (this.hasJar && !request.cookies.sends) scope.differences.add('it sent no cookies, and here it does')
+    if (this.hasJar && !request.cookies.keeps)
+      scope.differences.add('the cookies of its answer were not kept, and here they are')
     const step: Written = { name: request.name || undefined }
     this.#follow(request, 'before', step, scope)
     const http = writeRequest(request, { values: this.values, scope, context: this.#context, files: this.files })
@@ -134,8 +143,11 @@ class Journey {
       for (const name of said.sets) values.set(name, null)
       return said.what
     }
-    if (said.kind === 'set') values.set(said.name, values.join(said.pieces, scope))
-    else if (said.kind === 'extract') {
+    if (said.kind === 'set') {
+      // Clients fill in the variables that a value names.
+      const pieces = said.pieces.flatMap((piece) => (typeof piece === 'string' ? this.#pieces(piece) : piece))
+      values.set(said.name, values.join(pieces, scope))
+    } else if (said.kind === 'extract') {
       if (Object.keys(step.extract ?? {}).length >= LIMITS.extractions) return 'a value more than a step may extract'
       const own = values.extraction(said.name)
       const from = said.differs === undefined ? said.from : { from: said.from, default: '' }

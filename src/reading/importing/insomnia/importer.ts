@@ -1,6 +1,7 @@
 /** Insomnia's exports of version 4 and its collections of version 5, with their environments. */
 
 import { isMap, mapOf, type RawMap } from '../../../suite/notation/raw.ts'
+import { isCredentialHeader } from '../../../suite/notation/references.ts'
 import {
   type Auth,
   checkDepth,
@@ -33,6 +34,9 @@ interface Inherited {
 
 const DEEPEST_VALUE = 8
 
+/** Of these the nearest counts; the values of other headers are added to those of the folders. */
+const SINGLE = /^(content-(type|encoding|location)|host|range|trailer)$/
+
 export const importer: Importer = {
   name: 'insomnia',
   title: 'Insomnia collection',
@@ -62,6 +66,8 @@ export const importer: Importer = {
         remarks.leftOut(name, 'the cookies in its jar: users begin without any')
       for (const one of mapsOf(workspace.testSuites))
         remarks.leftOut(textOf(one.name), 'a suite of unit tests: use `expect`')
+      if (mapsOf(workspace.certificates).length > 0)
+        remarks.leftOut(name, 'its certificates: give them as `tls: { ca }`')
       const variables = [...environmentsOf(workspace, context), ...sharedVariables]
       const top = { path: [], auth: undefined, headers: [], scripts: [], variables }
       return { name, items: readItems(workspace.collection, top, remarks) }
@@ -142,7 +148,9 @@ function readItems(raw: unknown, above: Inherited, remarks: Remarks): (Folder | 
       { when: 'after', code: textOf(afterResponse), place },
     ]
     const headers = readFields(item.headers)
-    const replaced = new Set(headers.map((one) => one.name.toLowerCase()))
+    const replaced = new Set(
+      headers.map((one) => one.name.toLowerCase()).filter((one) => SINGLE.test(one) || isCredentialHeader(one)),
+    )
     const own = {
       path,
       auth: readAuth(item.authentication, above.auth),
@@ -157,9 +165,18 @@ function readItems(raw: unknown, above: Inherited, remarks: Remarks): (Folder | 
       return []
     }
     const settings = mapOf(item.settings)
+    const { send, store } = mapOf(settings.cookies)
+    const body = readBody(item.body)
+    const hasOwnAuthorization = own.headers.some((one) => one.name.toLowerCase() === 'authorization')
     const request = {
       ...{ id, name, place, method: textOf(item.method), url: readUrl(item), query: readFields(item.parameters) },
-      body: readBody(item.body),
+      encodesPlus: settings.encodeUrl !== false,
+      body,
+      // Files of converters have the kind of a body alone, and mean its header by that.
+      isUntyped:
+        body?.kind !== 'multipart' && mapsOf(item.headers).some((one) => /^content-type$/i.test(textOf(one.name))),
+      auth: hasOwnAuthorization && own.auth?.kind !== 'query' && own.auth?.kind !== 'other' ? undefined : own.auth,
+      cookies: { sends: send !== false, keeps: store !== false },
       redirects: settings.followRedirects === 'off' ? 0 : REDIRECTS,
       insecure: false,
       differences: settings.renderRequestBody === false ? ['templates in the body are filled in here'] : [],

@@ -1,7 +1,16 @@
 /** The parts of a request, which both versions write alike. */
 
 import { mapOf, type RawMap } from '../../../suite/notation/raw.ts'
-import { type Auth, type Body, enabled, type Field, mapsOf, textOf } from '../collections/collection.ts'
+import {
+  AS_BEARER,
+  type Auth,
+  type Body,
+  enabled,
+  type Field,
+  mapsOf,
+  NOT_FETCHED,
+  textOf,
+} from '../collections/collection.ts'
 
 export function readFields(raw: unknown): readonly Field[] {
   return enabled(raw)
@@ -13,10 +22,15 @@ export function readFields(raw: unknown): readonly Field[] {
     )
 }
 
+function inPath(value: string): string {
+  const parts = value.toWellFormed().split(/(\{\{.*?\}\}|\{%.*?%\})/)
+  return parts.map((part, index) => (index % 2 === 1 ? part : encodeURIComponent(part))).join('')
+}
+
 export function readUrl(request: RawMap): string {
   const values = new Map(mapsOf(request.pathParameters).map(({ name, value }) => [textOf(name), textOf(value)]))
   return textOf(request.url).replaceAll(/\/:([^/?#:]+)/g, (whole, name: string) =>
-    values.has(name) ? `/${values.get(name) || `{{${name}}}`}` : whole,
+    values.has(name) ? `/${inPath(values.get(name) || `{{${name}}}`)}` : whole,
   )
 }
 
@@ -33,13 +47,14 @@ export function readBody(raw: unknown): Body | undefined {
 export function readAuth(raw: unknown, inherited: Auth | undefined): Auth | undefined {
   const auth = mapOf(raw)
   const option = (key: string): string => textOf(auth[key])
-  if (option('type') === '') return inherited
-  switch (auth.disabled === true ? 'none' : auth.type) {
+  if (option('type') === '' || auth.disabled === true) return inherited
+  switch (auth.type) {
     case 'none':
       return undefined
     case 'basic':
       return { kind: 'basic', username: option('username'), password: option('password') }
     case 'bearer':
+      if (option('token') === '') return undefined
       return {
         kind: 'header',
         name: 'authorization',
@@ -50,16 +65,20 @@ export function readAuth(raw: unknown, inherited: Auth | undefined): Auth | unde
         return { kind: 'header', name: 'cookie', value: `${option('key')}=${option('value')}` }
       return { kind: auth.addTo === 'queryParams' ? 'query' : 'header', name: option('key'), value: option('value') }
     case 'oauth2': {
-      if (auth.grantType !== 'client_credentials') {
-        const differs = 'the token of OAuth 2.0 is not fetched or renewed: only client credentials are'
-        return { kind: 'header', name: 'authorization', value: 'Bearer {{access_token}}', differs }
-      }
+      const prefix = option('tokenPrefix').trim().replace(/^$/, 'Bearer').replace('NO_PREFIX', '')
+      if (auth.grantType !== 'client_credentials')
+        return { kind: 'header', name: 'authorization', value: `${prefix} {{access_token}}`, differs: NOT_FETCHED }
       const options = {
         tokenUrl: option('accessTokenUrl'),
         ...Object.fromEntries(['clientId', 'scope', 'audience', 'resource'].map((key) => [key, option(key)])),
         clientAuth: option('credentialsInBody') === 'true' ? 'body' : '',
       }
-      return { kind: 'client', secret: option('clientSecret'), options }
+      return {
+        kind: 'client',
+        secret: option('clientSecret'),
+        options,
+        ...(prefix !== 'Bearer' && { differs: AS_BEARER }),
+      }
     }
     default:
       return { kind: 'other', name: option('type') }

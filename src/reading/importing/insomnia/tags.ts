@@ -14,8 +14,9 @@ const TIMES = {
   s: 'now.seconds',
 }
 
+/** Comments of Nunjucks, as `{# … #}`, are not sent. */
 export function insomniaPieces(text: string): readonly Piece[] {
-  return cut(text, /(\{\{[^{}\n]{1,200}\}\}|\{%[^\n]{1,2000}?%\})/, (found) => {
+  return cut(text.replaceAll(/\{#.{0,2000}?#\}/gs, ''), /(\{\{[^{}\n]{1,200}\}\}|\{%[^\n]{1,2000}?%\})/, (found) => {
     const inner = found.slice(2, -2).trim()
     return found.startsWith('{%') ? tag(inner) : variable(inner)
   })

@@ -26,6 +26,8 @@ export function workspacesOf(resources: readonly RawMap[], remarks: Remarks): Ra
       scripts: { preRequest: one.preRequestScript, afterResponse: one.afterResponseScript },
       settings: {
         followRedirects: one.settingFollowRedirects,
+        encodeUrl: one.settingEncodeUrl,
+        cookies: { send: one.settingSendCookies, store: one.settingStoreCookies },
         renderRequestBody: one.settingDisableRenderRequestBody !== true,
       },
       ...(one._type === 'request_group' && { children: items(one._id, [...path, textOf(one.name)]) }),

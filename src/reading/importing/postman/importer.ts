@@ -26,13 +26,24 @@ interface Inherited {
   readonly auth: Auth | undefined
   readonly behaviour: RawMap
   readonly scripts: readonly Script[]
-  /** The nearest first. */
+  /** The outermost first: Postman's runner knows only those of the collection, and none of folders. */
   readonly variables: readonly Variables[]
   readonly environment: Variables
+  readonly globals: readonly Variables[]
 }
 
 /** Settings that change nothing, or are carried over. */
-const SETTINGS = ['followRedirects', 'maxRedirects', 'strictSSL', 'disableBodyPruning', 'disabledSystemHeaders']
+const SETTINGS = [
+  'followRedirects',
+  'maxRedirects',
+  'strictSSL',
+  'disableBodyPruning',
+  'disabledSystemHeaders',
+  'disableCookies',
+]
+
+/** Of the headers that Postman adds unless they are turned off, those that a suite cannot do without. */
+const ALWAYS_SENT = ['user-agent', 'host', 'content-length']
 
 export const importer: Importer = {
   name: 'postman',
@@ -55,7 +66,7 @@ export const importer: Importer = {
     }
     const { environment, globals } = readOthers(context)
     const name = textOf(mapOf(data.info).name)
-    const top = { path: [], auth: undefined, behaviour: {}, scripts: [], variables: globals, environment }
+    const top = { path: [], auth: undefined, behaviour: {}, scripts: [], variables: [], environment, globals }
     const items = readItems(data, handedOn(data, top, name || 'collection'))
     return writeSuite({ name, items, pieces: postmanPieces }, context)
   },
@@ -126,7 +137,7 @@ function handedOn(item: RawMap, above: Inherited, place: string): Inherited {
     auth: readAuth(mapOf(item.request).auth ?? item.auth, above.auth),
     behaviour: { ...above.behaviour, ...mapOf(item.protocolProfileBehavior) },
     scripts: [...above.scripts, ...scripts],
-    variables: [variablesOf(item.variable), ...above.variables],
+    variables: [...above.variables, variablesOf(item.variable)],
   }
 }
 
@@ -143,7 +154,7 @@ function readItems(folder: RawMap, above: Inherited): (Folder | Request)[] {
 function readRequest(
   name: string,
   raw: unknown,
-  { path, auth, behaviour, scripts, variables, environment }: Inherited,
+  { path, auth, behaviour, scripts, variables, environment, globals }: Inherited,
 ): Request {
   const request = isMap(raw) ? raw : { url: raw }
   const method = textOf(request.method)
@@ -153,20 +164,42 @@ function readRequest(
     ...Object.keys(behaviour).filter((key) => behaviour[key] && !SETTINGS.includes(key)),
     ...['proxy', 'certificate'].filter((key) => request[key]),
   ]
+  const turnedOff = mapOf(behaviour.disabledSystemHeaders)
+  const isUntyped = Boolean(turnedOff['content-type'])
+  const body = isPruned ? undefined : readBody(request.body)
+  // Postman puts right the type of a form, unless its own is turned off.
+  const headers = readHeaders(request.header).filter(
+    (one) =>
+      isUntyped || body?.kind !== 'form' || !/^content-type$/i.test(one.name) || /urlencoded|\{\{/i.test(one.value),
+  )
+  const unwanted = ALWAYS_SENT.filter((key) => turnedOff[key] && !headers.some((one) => one.name.toLowerCase() === key))
   return {
     id: path.join(' / '),
     name,
     place: path.join(' / '),
     method,
-    url: readUrl(request.url),
+    url: withoutParameter(readUrl(request.url), auth),
     query: [],
-    headers: readHeaders(request.header),
-    body: isPruned ? undefined : readBody(request.body),
+    headers,
+    body,
+    isUntyped,
     auth,
+    cookies: { sends: !behaviour.disableCookies, keeps: !behaviour.disableCookies },
     redirects: behaviour.followRedirects === false ? 0 : Math.min(most, LIMITS.redirects),
     insecure: behaviour.strictSSL === false,
-    variables: [environment, ...variables],
+    variables: [environment, ...variables.slice(0, 1), ...globals, ...variables.slice(1).reverse()],
     scripts,
-    differences: settings.map((key) => `the setting ${key} is not carried over`),
+    differences: [
+      ...settings.map((key) => `the setting ${key} is not carried over`),
+      ...unwanted.map((key) => `the header ${key} was turned off, and is sent here`),
+    ],
   }
+}
+
+/** A key in the query takes the place of parameters of its name. */
+function withoutParameter(url: string, auth: Auth | undefined): string {
+  const [address = '', query] = url.split(/\?(.*)/s)
+  if (auth?.kind !== 'query' || auth.value === '' || query === undefined) return url
+  const kept = query.split('&').filter((pair) => pair.split('=')[0] !== auth.name)
+  return kept.length === 0 ? address : `${address}?${kept.join('&')}`
 }

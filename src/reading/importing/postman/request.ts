@@ -1,13 +1,29 @@
 /** The parts of a request, as collections of version 2.0 and 2.1 write them. */
 
 import { isMap, mapOf, type RawMap } from '../../../suite/notation/raw.ts'
-import { type Auth, type Body, enabled, entryOf, type Field, mapsOf, textOf } from '../collections/collection.ts'
+import {
+  AS_BEARER,
+  type Auth,
+  type Body,
+  enabled,
+  entryOf,
+  type Field,
+  mapsOf,
+  NOT_FETCHED,
+  textOf,
+} from '../collections/collection.ts'
 
 const TYPES = {
   json: 'application/json',
   xml: 'application/xml',
   html: 'text/html',
   javascript: 'application/javascript',
+}
+
+/** Postman encodes the signs that would end a name or a value, and no others that a URL may have. */
+function inQuery(raw: unknown, signs: RegExp): string {
+  const parts = textOf(raw).split(/(\{\{[^{}]*\}\})/)
+  return parts.map((part, index) => (index % 2 === 1 ? part : part.replaceAll(signs, encodeURIComponent))).join('')
 }
 
 export function readUrl(raw: unknown): string {
@@ -19,14 +35,19 @@ export function readUrl(raw: unknown): string {
       .join(sign)
   const path = joined(raw.path, '/').replace(/^\//, '')
   const query = enabled(raw.query)
-    .map(({ key, value }) => (value === null || value === undefined ? textOf(key) : `${textOf(key)}=${textOf(value)}`))
+    .map(({ key, value }) => {
+      const name = inQuery(key, /[&#=]/g)
+      return value === null || value === undefined ? name : `${name}=${inQuery(value, /[&#]/g)}`
+    })
     .join('&')
   // Postman goes by the parts; `raw` is what its editor shows.
   const [shown = '', shownQuery = ''] = textOf(raw.raw).split(/\?(.*)/s)
-  const origin = `${raw.protocol ? `${textOf(raw.protocol)}://` : ''}${joined(raw.host, '.')}${raw.port ? `:${textOf(raw.port)}` : ''}`
+  const { user, password } = mapOf(raw.auth)
+  const login = user ? `${textOf(user)}:${textOf(password)}@` : ''
+  const origin = `${raw.protocol ? `${textOf(raw.protocol)}://` : ''}${login}${joined(raw.host, '.')}${raw.port ? `:${textOf(raw.port)}` : ''}`
   const address = raw.host === undefined ? shown : `${origin}${path === '' ? '' : `/${path}`}`
   const values = new Map(mapsOf(raw.variable).map((one) => [textOf(one.key ?? one.id), textOf(one.value)]))
-  const filled = address.replaceAll(/\/:([A-Za-z_][^/.]*)/g, (whole, name: string) =>
+  const filled = address.replaceAll(/\/:([^/.]+)/g, (whole, name: string) =>
     values.has(name) ? `/${values.get(name) || `{{${name}}}`}` : whole,
   )
   const asked = raw.query === undefined && raw.host === undefined ? shownQuery : query
@@ -62,12 +83,7 @@ export function readBody(raw: unknown): Body | undefined {
     }
     case 'graphql': {
       const { query, variables, operationName } = mapOf(body.graphql)
-      const members = [
-        `"query":${JSON.stringify(textOf(query))}`,
-        ...(operationName ? [`"operationName":${JSON.stringify(textOf(operationName))}`] : []),
-        ...(textOf(variables).trim() ? [`"variables":${textOf(variables)}`] : []),
-      ]
-      return { kind: 'text', text: `{${members.join(',')}\n}`, type: TYPES.json }
+      return { kind: 'graphql', query: textOf(query), operation: textOf(operationName), variables: textOf(variables) }
     }
     default:
       return undefined
@@ -78,7 +94,12 @@ function partsOf(part: RawMap): Field[] {
   const field = { ...fieldOf(part), type: textOf(part.contentType) }
   if (part.type !== 'file') return [field]
   const paths = [part.src].flat()
-  return (paths.length === 0 ? [''] : paths).map((path) => ({ ...field, value: textOf(path), isFile: true }))
+  return (paths.length === 0 ? [''] : paths).map((path) => ({
+    ...field,
+    value: textOf(path),
+    isFile: true,
+    filename: textOf(part.fileName),
+  }))
 }
 
 export function readAuth(raw: unknown, inherited: Auth | undefined): Auth | undefined {
@@ -98,30 +119,38 @@ export function readAuth(raw: unknown, inherited: Auth | undefined): Auth | unde
     case 'apikey':
       return { kind: option('in') === 'query' ? 'query' : 'header', name: option('key'), value: option('value') }
     case 'oauth2':
-      return readOauth2(option)
+      return readOauth2(options)
     default:
       return { kind: 'other', name: type }
   }
 }
 
-function readOauth2(option: (key: string) => string): Auth {
+function readOauth2(given: RawMap): Auth {
+  const option = (key: string): string => textOf(given[key])
+  const isInQuery = option('addTokenTo') === 'queryParams'
+  // One that is empty is none.
+  const prefix = textOf(given.headerPrefix ?? 'Bearer').trim()
   if (option('grant_type') === 'client_credentials') {
-    const clientAuth = option('client_authentication') === 'body' ? 'body' : ''
+    const further = new Map(enabled(given.tokenRequestParams).map(({ key, value }) => [textOf(key), textOf(value)]))
+    // Earlier versions have these beside the others, as maps by an id.
+    const first = (key: string) =>
+      further.get(key) ?? textOf(isMap(given[key]) ? Object.values(given[key])[0] : given[key])
     const options = {
       tokenUrl: option('accessTokenUrl'),
       clientId: option('clientId'),
-      scope: option('scope'),
-      clientAuth,
+      scope: further.get('scope') ?? option('scope'),
+      audience: first('audience'),
+      resource: first('resource'),
+      clientAuth: option('client_authentication') === 'body' ? 'body' : '',
     }
-    return { kind: 'client', secret: option('clientSecret'), options }
+    const unsent = [...further.keys()].filter((key) => !/^(scope|audience|resource|)$/.test(key))
+    const differs = [
+      ...(unsent.length > 0 ? [`the token of OAuth 2.0 is asked for without ${unsent.join(', ')}`] : []),
+      ...(isInQuery || prefix !== 'Bearer' ? [AS_BEARER] : []),
+    ]
+    return { kind: 'client', secret: option('clientSecret'), options, differs: differs.join('; ') || undefined }
   }
   const token = option('accessToken') || '{{access_token}}'
-  const differs = 'the token of OAuth 2.0 is not fetched or renewed: only client credentials are'
-  if (option('addTokenTo') === 'queryParams') return { kind: 'query', name: 'access_token', value: token, differs }
-  return {
-    kind: 'header',
-    name: 'authorization',
-    value: `${option('headerPrefix').trim() || 'Bearer'} ${token}`,
-    differs,
-  }
+  if (isInQuery) return { kind: 'query', name: 'access_token', value: token, differs: NOT_FETCHED }
+  return { kind: 'header', name: 'authorization', value: `${prefix} ${token}`, differs: NOT_FETCHED }
 }
