@@ -25,8 +25,12 @@ export function urlOf(base: string, { path }: Operation, values: Values): string
   })
   const query = all
     .filter(([one]) => one.in.startsWith('query'))
-    .flatMap(([one, value]) => pairsOf(plainOf(one, value), one, inUrl))
-    .map(([name, value]) => `${inUrl(name)}=${value}`)
+    .flatMap(([one, value]) => {
+      const plain = plainOf(one, value)
+      // The name of a `querystring` is never sent: its value is the whole query.
+      if (one.in === 'querystring' && typeof plain === 'string') return one.isJson ? inUrl(plain) : literal(plain)
+      return pairsOf(plain, one, inUrl).map(([name, text]) => `${inUrl(name)}=${text}`)
+    })
   // Two slashes at its beginning would make a host of the first word.
   const url = `${literal(base)}${filled.join('')}`.replace(/^\/+/, '/')
   return query.length === 0 ? url : `${url}${url.includes('?') ? '&' : '?'}${query.join('&')}`

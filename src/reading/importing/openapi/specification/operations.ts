@@ -53,6 +53,8 @@ export function readOperations(references: References, remarks: Remarks): Operat
       else remarks.leftOut(place, 'suites do not have this method')
       if (isMap(item[method].callbacks)) remarks.leftOut(place, 'its callbacks: the server makes those requests')
     }
+    for (const method of Object.keys(mapOf(item.additionalOperations)))
+      remarks.leftOut(`${method} ${path}`, 'suites do not have this method')
   }
   for (const name of Object.keys(mapOf(root.webhooks))) {
     remarks.leftOut(`webhooks.${name}`, 'a webhook: the server makes that request')
@@ -92,7 +94,7 @@ function readOperation(method: string, path: string, item: RawMap, references: R
 }
 
 function parameter(raw: RawMap): Parameter {
-  const style = textOf(raw.style) || (raw.in === 'query' || raw.in === 'cookie' ? 'form' : 'simple')
+  const style = textOf(raw.style) || (/^(query|querystring|cookie)$/.test(textOf(raw.in)) ? 'form' : 'simple')
   const [type = '', content] = Object.entries(mapOf(raw.content))[0] ?? []
   return {
     name: textOf(raw.name),

@@ -27,7 +27,7 @@ export interface Sample {
   readonly doubts: ReadonlySet<Doubt>
 }
 
-export type Doubt = 'madeUp' | 'pattern' | 'cut'
+export type Doubt = 'madeUp' | 'pattern' | 'cut' | 'rounded'
 
 export function flatten(schema: unknown, references: References): Flat {
   const seen = new Set<RawMap>()
@@ -42,10 +42,18 @@ export function flatten(schema: unknown, references: References): Flat {
     for (const part of listOf(one.allOf)) merge(part)
     // The example of a part lacks what the other parts ask for.
     if (listOf(one.allOf).length > 1 && properties.size > 0) keys = { ...keys, example: undefined, examples: undefined }
-    if (choices.length > 0) merge(choices.find((choice) => mapOf(choice).type !== 'null'))
+    const chosen = choices.find((choice) => mapOf(choice).type !== 'null')
+    if (chosen !== undefined) merge(chosen)
     for (const [name, property] of Object.entries(mapOf(one.properties))) {
       const before = properties.get(name)
       properties.set(name, before === undefined ? property : { allOf: [before, property] })
+    }
+    const kind = kindOf(mapOf(one.discriminator), chosen)
+    if (kind !== undefined) {
+      const { name, value } = kind
+      const isSaid = properties.has(name) && listOf(references.follow(properties.get(name)).enum).length === 1
+      if (!isSaid) properties.set(name, { allOf: [properties.get(name), { default: value, example: value }] })
+      required.push(name)
     }
     for (const name of listOf(one.required)) required.push(name)
     keys = { ...keys, ...one, ...mapOf(written) }
@@ -56,13 +64,22 @@ export function flatten(schema: unknown, references: References): Flat {
   return { ...keys, type: type ?? implied, properties: Object.fromEntries(properties), required }
 }
 
+/** The property that tells servers which of the choices they are sent: by its mapping, else by the name of its schema. */
+function kindOf({ propertyName: name, mapping }: RawMap, chosen: unknown): { name: string; value: string } | undefined {
+  const { $ref } = mapOf(chosen)
+  if (typeof name !== 'string' || typeof $ref !== 'string') return undefined
+  const schema = $ref.split('/').at(-1)!
+  const mapped = Object.entries(mapOf(mapping)).find(([, target]) => target === $ref || target === schema)
+  return { name, value: mapped?.[0] ?? schema }
+}
+
 export const isFile = ({ type, format, contentMediaType, contentEncoding }: Flat): boolean =>
   type === 'file' || format === 'binary' || (contentMediaType !== undefined && contentEncoding === undefined)
 
 /** The example of a parameter or a media type. */
 export function exampleOf(media: RawMap, references: References): unknown {
-  const named = Object.values(mapOf(media.examples)).map((one) => references.follow(one).value)
-  return media.example ?? named.find((value) => value !== undefined)
+  const named = Object.values(mapOf(media.examples)).map((one) => references.follow(one))
+  return media.example ?? named.map(({ value, dataValue }) => value ?? dataValue).find((value) => value !== undefined)
 }
 
 function givenBy(schema: Flat): unknown {
@@ -80,6 +97,7 @@ export function bounded(value: unknown, doubts: Set<Doubt>): unknown {
   let left = MOST_OF_EXAMPLE
   const copy = (one: unknown, depth: number): unknown => {
     left--
+    if (Number.isInteger(one) && !Number.isSafeInteger(one)) doubts.add('rounded')
     if (typeof one !== 'object' || one === null) return typeof one === 'number' && !Number.isFinite(one) ? 0 : one
     const all = Object.entries(one)
     const kept =
@@ -145,7 +163,12 @@ function prune(root: unknown, references: References, doubts: Set<Doubt>): RawMa
     const kept: [string, RawMap][] = []
     const required = new Set(schema.required)
     const takesAll = required.size === 0 && above.length <= 2
-    for (const [name, written] of Object.entries(schema.properties)) {
+    // What is required need not be described.
+    const undescribed = [...required].filter(
+      (name) => typeof name === 'string' && !Object.hasOwn(schema.properties, name),
+    )
+    const all = [...Object.entries(schema.properties), ...undescribed.map((name) => [String(name), {}] as const)]
+    for (const [name, written] of all) {
       const property = flatten(written, references)
       const isWanted = takesAll || (property.example ?? property.examples) !== undefined || isFile(property)
       const isOffered = isWanted && property.deprecated !== true && !above.includes(references.follow(written))

@@ -1,7 +1,9 @@
 /** Operations as steps. What would change a thing that the journey has not made is held back. */
 
+import { isCredentialHeader } from '../../../../suite/notation/references.ts'
 import type { Written } from '../../common/importer.ts'
 import type { Remarks } from '../../common/remarks.ts'
+import { isSecret, isSecretParameter, replaceFields } from '../../common/secrets.ts'
 import { expressionsIn } from '../journey/expressions.ts'
 import { fieldFor } from '../journey/ids.ts'
 import { needsOf, type Stop } from '../journey/journey.ts'
@@ -11,7 +13,7 @@ import { type Access, accessOf, scopesOf } from '../requests/security.ts'
 import { envName, Filled, isFields, type Value } from '../requests/values.ts'
 import type { Operation, Parameter } from '../specification/operations.ts'
 import { type References, valueAt } from '../specification/references.ts'
-import { type Doubt, exampleOf, sampleOf } from '../specification/samples.ts'
+import { type Doubt, exampleOf, type Sample, sampleOf } from '../specification/samples.ts'
 import { chooseServer, type Server } from '../specification/servers.ts'
 import { renew } from './renewing.ts'
 import { extractedBy, Names, type Taken, take } from './taking.ts'
@@ -22,8 +24,11 @@ const DOUBTS: Readonly<Record<Doubt, string>> = {
   madeUp: 'made up from the schema',
   pattern: 'with a pattern that is not heeded',
   cut: 'cut short, being too large',
+  rounded: 'rounded where a number has more than 15 digits',
 }
 const SECRET = /(passw(or)?d|passphrase|secret|api[-_]?key|(access|refresh|auth)[-_]?token)$|^token$/i
+
+const NO_SAMPLE: Sample = { value: undefined, doubts: new Set() }
 
 export interface Around {
   readonly references: References
@@ -158,17 +163,21 @@ export class StepWriter {
       const taken = this.#take(stop, parameter, notes)
       const isNeeded =
         parameter.isRequired || sourced.some((one) => one?.of === 'parameter' && one.parameter === parameter)
-      const isSecret = SECRET.test(parameter.name)
-      const isShown =
-        exampleOf(parameter.media, references) !== undefined &&
-        parameter.in === 'query' &&
-        stop.effect === 'reads' &&
-        !isSecret
+      const hasExample = exampleOf(parameter.media, references) !== undefined
+      const { value, doubts } = isNeeded || hasExample ? sampleOf(parameter.media, references) : NO_SAMPLE
+      // Examples have keys that work, and so those count whose names are less plain.
+      const isHidden =
+        SECRET.test(parameter.name) ||
+        (parameter.in !== 'path' &&
+          doubts.size === 0 &&
+          typeof value === 'string' &&
+          isSecretParameter(parameter.name, value))
+      const isReference = parameter.in === 'cookie' || (parameter.in === 'header' && isCredentialHeader(parameter.name))
+      const isShown = hasExample && parameter.in === 'query' && stop.effect === 'reads' && !isHidden
       if (taken) values.set(parameter, taken)
-      else if (isNeeded && isSecret && (parameter.in === 'query' || parameter.in === 'path')) {
+      else if (isNeeded && isHidden && !isReference) {
         values.set(parameter, { value: this.#secret(parameter.name, notes), isOwn: false })
       } else if (isNeeded || (isShown && parameter.media.deprecated !== true)) {
-        const { value, doubts } = sampleOf(parameter.media, references)
         if (doubts.size > 0) notes.push(`${parameter.name} is ${[...doubts].map((doubt) => DOUBTS[doubt]).join(', ')}`)
         values.set(parameter, { value, isOwn: false })
       }
@@ -191,12 +200,24 @@ export class StepWriter {
 
   #withoutSecrets(value: unknown, notes: string[]): unknown {
     if (Array.isArray(value)) return value.map((one) => this.#withoutSecrets(one, notes))
+    if (typeof value === 'string') return this.#textWithoutSecrets(value, notes)
     if (!isFields(value)) return value
     const fields = Object.entries(value).map(([key, one]) => [
       key,
-      typeof one === 'string' && SECRET.test(key) ? this.#secret(key, notes) : this.#withoutSecrets(one, notes),
+      typeof one === 'string' && (SECRET.test(key) || (!/^string/.test(one) && isSecret(key, one)))
+        ? this.#secret(key, notes)
+        : this.#withoutSecrets(one, notes),
     ])
     return Object.fromEntries(fields)
+  }
+
+  /** As an example of XML has them. */
+  #textWithoutSecrets(text: string, notes: string[]): string | Filled {
+    const marked = replaceFields(text, (value, name) => (isSecret(name, value) ? `\uFDD0${name}\uFDD0` : value))
+    if (marked === text) return text
+    return new Filled(
+      ...marked.split('\uFDD0').flatMap((part, index) => (index % 2 ? this.#secret(part, notes).parts : part)),
+    )
   }
 
   #body(stop: Stop, parameters: ReadonlyMap<Parameter, Value>, notes: string[]): Body | undefined {
