@@ -99,6 +99,38 @@ describe('a request of Postman, as it is sent', () => {
     ]
     for (const request of requests) assert.doesNotMatch(postman(request, variables).text, /hunter|12345678/)
   })
+
+  function journey(code: string, requests: readonly object[], isOfAll = false) {
+    const event = [script('test', code)]
+    const item = [{ request: `${AT}/login`, ...(!isOfAll && { event }) }, ...requests.map((request) => ({ request }))]
+    return imported('c.json', { info: {}, item, ...(isOfAll && { event }) }).suite.scenarios[0].steps
+  }
+
+  it('leaves the slashes in a path that an answer gave', () => {
+    const steps = journey('pm.environment.set("next", pm.response.json().next)', [
+      { url: `${AT}/api{{next}}` },
+      { url: `${AT}{{next}}` },
+    ])
+    assert.deepEqual([steps[1].http.url, steps[2].http.url], ['/api{{raw:next}}', '{{next}}'])
+  })
+
+  it('takes a token that is set under a condition from the login alone, and without a default', () => {
+    const code = 'const { token } = pm.response.json(); if (token) pm.environment.set("token", token)'
+    for (const isOfAll of [false, true]) {
+      const [login, next] = journey(code, [{ url: AT, header: listed({ authorization: 'Bearer {{token}}' }) }], isOfAll)
+      assert.deepEqual([login.extract, next.extract], [{ token: 'json:$.token' }, undefined])
+    }
+  })
+
+  it('tells where a value is given after it was needed', () => {
+    const event = [script('test', 'pm.environment.set("id", pm.response.json().id)')]
+    assert.match(postman({ url: `${AT}/{{id}}` }, {}, { event }).said, /need id, which this gives/)
+  })
+
+  it('draws the numbers that a script draws', () => {
+    const event = [script('prerequest', 'pm.variables.set("n", Math.floor(Math.random() * 5) + 1)')]
+    assert.deepEqual(postman({ url: `${AT}/{{n}}` }, {}, { event }).suite.variables, { n: '{{random(1,5)}}' })
+  })
 })
 
 describe('a request of Insomnia, as it is sent', () => {
@@ -142,5 +174,10 @@ describe('a request of Insomnia, as it is sent', () => {
       insomnia([{ url: '{{ base }}/a' }], { environment: { base: '{{ base }}/v2' } }, { base: AT }).http.url,
       '/v2/a',
     )
+  })
+
+  it('sends what is raw as it stands', () => {
+    const body = { mimeType: 'text/plain', text: '{% raw %}{{a}}{% endraw %}' }
+    assert.equal(insomnia([{ method: 'POST', body }]).http.body, '\\{{a}}')
   })
 })

@@ -102,11 +102,11 @@ const DEEPEST = 32
 /** @throws VajraError where folders lie deeper than anybody keeps them */
 export function checkDepth(path: readonly string[]): void {
   if (path.length <= DEEPEST) return
-  throw refusal(path[0] ?? '', `folders lie more than ${DEEPEST} deep`, 'move their requests up, and export again')
+  throw refusal(`folders lie more than ${DEEPEST} deep in ${path[0]}`, 'move their requests up, and export again')
 }
 
-export function refusal(path: string, message: string, hint: string): VajraError {
-  return new VajraError('SUITE_INVALID', message, { hint, problems: [{ path, message, hint }] })
+export function refusal(message: string, hint: string): VajraError {
+  return new VajraError('SUITE_INVALID', message, { hint })
 }
 
 export function mapsOf(raw: unknown): readonly RawMap[] {

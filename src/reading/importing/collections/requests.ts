@@ -75,7 +75,10 @@ function hidden(name: string, marked: string, { values }: Writing): string {
 
 /** A template where answers give it; else a reference, behind its scheme. */
 function credential(name: string, marked: string, writing: Writing): string {
-  if (writing.values.isFromAnswers(marked)) return writing.values.template(marked)
+  if (writing.values.isFromAnswers(marked)) {
+    for (const [, answer = ''] of marked.matchAll(MARK)) writing.scope.credentials.add(answer)
+    return writing.values.template(marked)
+  }
   const [scheme = ''] = /^(Bearer|Basic|Token) +(?=\S)/i.exec(writing.values.literal(marked)) ?? []
   const rest = marked.startsWith(scheme)
     ? marked.slice(scheme.length)
@@ -158,7 +161,7 @@ function writeUrl({ url: text, encodesPlus }: Request, query: readonly Field[], 
   const whole = added.length === 0 ? given : `${given}${given.includes('?') ? '&' : '?'}${added.join('&')}`
   const url = withHost(whole, writing).replace(/^(?:[^/?]*:\/\/)?[^/?]*/, (origin) => values.literal(origin).trim())
   const [, scheme, host = '', rest = ''] = /^(?:([^/?]*):\/\/)?([^/?]*)(.*)$/s.exec(url) ?? []
-  const path = replaceParameters(rest, (value, name) => hidden(name, value, writing))
+  const path = replaceParameters(withRawAnswers(rest, writing), (value, name) => hidden(name, value, writing))
     .split(/(\uFDD0[^\uFDD1]*\uFDD1)/)
     .map((part, index) =>
       index % 2 === 1 ? part : part.toWellFormed().replaceAll(/[^\x21-\x7e]+|[{}\\]/g, encodeURIComponent),
@@ -167,6 +170,11 @@ function writeUrl({ url: text, encodesPlus }: Request, query: readonly Field[], 
   if (scheme === undefined && alone(host) !== undefined && values.isFromAnswers(host)) {
     scope.differences.add('an answer says where this goes: name that host in `hosts` unless another step goes there')
     return values.template(host + path)
+  }
+  const [behind] = /(?<=[\w\uFDD1])\uFDD0[^\uFDD1]*\uFDD1$/.exec(host) ?? []
+  if (behind !== undefined && values.isFromAnswers(behind)) {
+    scope.differences.add('an answer gives the path, which is taken to be one of the target')
+    return values.template(behind + path)
   }
   const origin = scheme === undefined && host.startsWith(OPEN) ? host : `${scheme ?? 'http'}://${host}`
   if (/\uFDD0(?!env\.)/.test(origin)) return undefined
@@ -177,6 +185,15 @@ function writeUrl({ url: text, encodesPlus }: Request, query: readonly Field[], 
   }
   const isKnown = origin.includes(OPEN) || (/^https?:\/\/./i.test(origin) && URL.canParse(origin))
   return isKnown ? values.template(origin + path) : undefined
+}
+
+/** What an answer gave and stands in a path without a slash before it brings its own. */
+function withRawAnswers(rest: string, { values }: Writing): string {
+  return rest.replace(/^[^?]*/, (path) =>
+    path.replaceAll(/(?<!\/)\uFDD0([^\uFDD1]*)\uFDD1/g, (one, name) =>
+      values.isFromAnswers(one) ? mark(`raw:${name}`) : one,
+    ),
+  )
 }
 
 /** Collections that are shared often have an empty variable where the host is to be. */

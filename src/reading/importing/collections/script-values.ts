@@ -45,6 +45,8 @@ export function meaningOf(node: AnyNode | null | undefined, names: Names): Meani
       )
     case 'BinaryExpression': {
       if (node.operator !== '+') return undefined
+      const drawn = drawnBy(node.left, numberIn(node.right), names)
+      if (drawn !== undefined) return drawn
       const sides = [meaningOf(node.left, names), meaningOf(node.right, names)]
       // Without a text on one side it may be a sum.
       const isText = (side: Meaning | undefined): boolean =>
@@ -63,7 +65,7 @@ export function meaningOf(node: AnyNode | null | undefined, names: Names): Meani
       return memberOf(meaningOf(node.object, names), key?.kind === 'literal' ? (key.value as string) : name)
     }
     case 'CallExpression':
-      return called(node, names)
+      return drawnBy(node, 0, names) ?? called(node, names)
     default:
       return undefined
   }
@@ -111,6 +113,21 @@ function joined(all: readonly (Meaning | undefined)[]): Meaning | undefined {
   return pieces.every((piece) => typeof piece === 'string')
     ? { kind: 'literal', value: pieces.join('') }
     : { kind: 'text', pieces }
+}
+
+const numberIn = (node: AnyNode | undefined): number =>
+  node?.type === 'Literal' && typeof node.value === 'number' ? node.value : Number.NaN
+
+/** `Math.floor(Math.random() * 5)`, from a least number on. */
+function drawnBy(node: AnyNode, least: number, names: Names): Meaning | undefined {
+  const [product] = node.type === 'CallExpression' ? node.arguments : []
+  if (node.type !== 'CallExpression' || product?.type !== 'BinaryExpression' || product.operator !== '*')
+    return undefined
+  const count = numberIn(product.right)
+  if (!Number.isSafeInteger(least) || !Number.isSafeInteger(count) || count < 1) return undefined
+  const isDrawn = product.left.type === 'CallExpression' && pathOf(product.left.callee, names) === 'Math.random'
+  if (!isDrawn || pathOf(node.callee, names) !== 'Math.floor') return undefined
+  return { kind: 'text', pieces: [{ kind: 'made', expression: `random(${least},${least + count - 1})` }] }
 }
 
 function called({ callee, arguments: given }: CallExpression, names: Names): Meaning | undefined {

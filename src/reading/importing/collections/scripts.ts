@@ -160,7 +160,7 @@ function setting(node: CallExpression, { names, script, isConditional }: Place):
   const from = 'name' in value ? `${value.kind}:${value.name}` : value.kind
   if (script.when === 'before' || !parseAnswerPart(from).ok) return undefined
   const differs = isConditional
-    ? `${name} was set under a condition: here it is always, and empty where the answer has none`
+    ? `${name} was set under a condition: here it is always. Where the answer has none it is empty, or as a credential a failure`
     : undefined
   return [{ kind: 'extract', line, name, from, prefix: ('prefix' in value && value.prefix) || '', differs }]
 }

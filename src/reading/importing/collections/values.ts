@@ -34,6 +34,8 @@ export function alone(marked: string): string | undefined {
 export interface Scope {
   readonly variables: readonly Variables[]
   readonly differences: Set<string>
+  /** Values of answers that it sends as credentials. */
+  readonly credentials: Set<string>
   /** The name under which an earlier step extracts it; undefined where none can. */
   readonly answer: (piece: Extract<Piece, { kind: 'answer' }>) => string | undefined
 }
@@ -50,6 +52,8 @@ export class Values {
   /** Only what is named in the end is declared. */
   readonly #used = new Set<string>()
   readonly #references = new Set<string>()
+  /** Variables that were needed where they had no value, or a secret one. */
+  readonly wanted = new Set<string>()
   #lookUps = 0
   #characters = 0
 
@@ -70,7 +74,7 @@ export class Values {
     const marked = pieces.map((piece) => this.#piece(piece, scope, within)).join('')
     this.#characters += marked.length
     if (++this.#lookUps <= MOST_LOOK_UPS && this.#characters <= MOST_CHARACTERS) return marked
-    throw refusal(within[0] ?? '', 'the variables stand for too much text', 'export a part of the collection')
+    throw refusal('the variables stand for too much text', 'export a part of the collection')
   }
 
   /** With the variables that are always the same written out, for where no template may stand. */
@@ -164,6 +168,7 @@ export class Values {
     // One that names itself means that of the level below.
     const levels = scope.variables.filter((level) => level.has(name))
     const found = levels[within.filter((one) => one === name).length]?.get(name)
+    if (!found?.value || isSecretField(name)) this.wanted.add(name)
     if (levels.length === 0) return this.#asked(name, `${name} has no value in the files`, scope)
     if (found === undefined || within.length > DEEPEST) return this.#asked(name, `${name} names itself`, scope)
     const value = this.fill(found.value, scope, [...within, name])

@@ -19,9 +19,13 @@ export function writeSuite(collection: Collection, context: ImportContext): Draf
   const steps = journey.steps(collection, 0)
   if (steps.length === 0) {
     const [first] = remarks.leftOuts
-    const hint = first === undefined ? 'export a collection that has some' : `the first that is left out: ${first.text}`
-    throw refusal(first?.place ?? '', 'the collection has no request that can be carried over', hint)
+    const hint =
+      first === undefined
+        ? 'export a collection that has some'
+        : `the first that is left out is ${first.place}: ${first.text}`
+    throw refusal('the collection has no request that can be carried over', hint)
   }
+  journey.settleCredentials()
   // Runners go on after a request that has failed.
   for (const step of steps) step.continueOnError = true
   const { variables, env, references } = journey.values.declared()
@@ -57,6 +61,8 @@ class Journey {
   readonly #scripts = new Map<Script, readonly Said[]>()
   /** A folder's script goes with each of its requests, and is one part all the same. */
   readonly #counted = new Set<Said>()
+  /** What requests send as credentials, of the values of answers. */
+  readonly #credentials = new Set<string>()
   #written = 0
   /** The first address that only the environment knows. */
   target: string | undefined
@@ -83,6 +89,13 @@ class Journey {
     return list
   }
 
+  /** A credential has no default: where it was set under a condition, an answer without it fails. */
+  settleCredentials(): void {
+    for (const extract of [...this.#steps.values()].map((step) => step?.extract as Written | undefined)) {
+      for (const name of this.#credentials) if (isMap(extract?.[name])) extract[name] = extract[name].from
+    }
+  }
+
   /** A request whose answer this one needs is put before it. */
   #add(request: Request, list: Written[], isNeeded = false): void {
     if (this.#steps.has(request)) return
@@ -96,6 +109,7 @@ class Journey {
     const scope: Scope = {
       variables: request.variables,
       differences: new Set(request.differences),
+      credentials: new Set(),
       answer: ({ request: id, from, name }) => {
         const source = this.#byId.get(id)
         if (source !== undefined) this.#add(source, list, true)
@@ -119,6 +133,7 @@ class Journey {
       return
     }
     step.http = http
+    for (const name of scope.credentials) this.#credentials.add(name)
     this.target ??= /^\{\{env\.\w+\}\}/.exec(String(http.url))?.[0]
     this.#follow(request, 'after', step, scope)
     if (isNeeded) remarks.comment(step, 'moved here: a later step needs its answer')
@@ -132,7 +147,13 @@ class Journey {
     for (const script of request.scripts.filter((one) => one.when === when)) {
       const all = this.#scripts.get(script) ?? readScript(script)
       this.#scripts.set(script, all)
-      for (const said of all) this.#count(said, this.#take(said, step, scope), script, step)
+      // A folder's script that takes a token where an answer has one is not for the requests that send it.
+      const isForOthers = (said: Said) =>
+        script.place !== request.place &&
+        said.kind === 'extract' &&
+        said.differs !== undefined &&
+        scope.credentials.has(this.values.extraction(said.name))
+      for (const said of all) if (!isForOthers(said)) this.#count(said, this.#take(said, step, scope), script, step)
     }
   }
 
@@ -150,6 +171,11 @@ class Journey {
     } else if (said.kind === 'extract') {
       if (Object.keys(step.extract ?? {}).length >= LIMITS.extractions) return 'a value more than a step may extract'
       const own = values.extraction(said.name)
+      if (values.wanted.delete(said.name))
+        this.#context.remarks.comment(
+          step,
+          `requests before this need ${said.name}, which this gives: move it before them, and write {{${own}}} there`,
+        )
       const from = said.differs === undefined ? said.from : { from: said.from, default: '' }
       step.extract = { ...(step.extract as Written), [own]: from }
       values.set(said.name, values.join([said.prefix], scope) + mark(own))

@@ -47,7 +47,6 @@ export const importer: Importer = {
     const filled = workspaces.filter(({ collection }) => mapsOf(collection).length > 0)
     if (filled.length === 0) {
       throw refusal(
-        'collection',
         'there are no requests in it',
         'name an export of version 4 or 5 first, and global environments behind it',
       )
@@ -55,7 +54,7 @@ export const importer: Importer = {
     const globals = context.others.flatMap(({ name, data }) => {
       const found = workspacesIn(data, remarks).filter(({ environments }) => isMap(environments))
       if (found.length > 0) return found
-      throw refusal(name, `${name} is no environment of Insomnia`, 'name global environments as they are exported')
+      throw refusal(`${name} is no environment of Insomnia`, 'name global environments as they are exported')
     })
     const shared = [...globals, ...workspaces.filter((one) => !filled.includes(one))]
     checkEnvironment([...filled, ...shared], context.environment)
@@ -82,11 +81,7 @@ function workspacesIn(raw: unknown, remarks: Remarks): RawMap[] {
   const data = mapOf(raw)
   if (data._type !== 'export') return [data]
   if (Number(textOf(data.__export_format)) >= 3) return workspacesOf(mapsOf(data.resources), remarks)
-  throw refusal(
-    '__export_format',
-    'this export is older than version 3',
-    'import it into Insomnia, and export it again',
-  )
+  throw refusal('this export is older than version 3', 'import it into Insomnia, and export it again')
 }
 
 /** As Insomnia shows them. */
@@ -102,7 +97,7 @@ function checkEnvironment(workspaces: readonly RawMap[], wanted: string | undefi
   if (wanted === undefined || names.includes(wanted)) return
   const hint =
     names.length > 0 ? `take one of ${names.join(', ')}` : 'leave it out: the file has only its base environment'
-  throw refusal('--environment', `there is no environment ${wanted}`, hint)
+  throw refusal(`there is no environment ${wanted}`, hint)
 }
 
 /** Exports do not say which one was in use. Of several none is guessed: the first may be that of production. */

@@ -14,8 +14,14 @@ const TIMES = {
   s: 'now.seconds',
 }
 
-/** Comments of Nunjucks, as `{# … #}`, are not sent. */
+/** What stands between `{% raw %}` and `{% endraw %}` is sent as it is. */
 export function insomniaPieces(text: string): readonly Piece[] {
+  const parts = text.split(/\{% ?(?:end)?raw ?%\}/)
+  return parts.flatMap((part, index) => (index % 2 === 1 ? part : templatePieces(part)))
+}
+
+/** Comments of Nunjucks, as `{# … #}`, are not sent. */
+function templatePieces(text: string): readonly Piece[] {
   return cut(text.replaceAll(/\{#.{0,2000}?#\}/gs, ''), /(\{\{[^{}\n]{1,200}\}\}|\{%[^\n]{1,2000}?%\})/, (found) => {
     const inner = found.slice(2, -2).trim()
     return found.startsWith('{%') ? tag(inner) : variable(inner)

@@ -56,13 +56,13 @@ export const importer: Importer = {
     const data = contentOf(file)
     if (isFirstVersion(data)) {
       const hint = 'export it from Postman as Collection v2.1, or convert it with postman-collection-transformer'
-      throw refusal('requests', 'this is a collection of version 1', hint)
+      throw refusal('this is a collection of version 1', hint)
     }
     if (!Array.isArray(data.item)) {
       const message = isEnvironment(data)
         ? 'this is an environment, which has no requests'
         : 'there is no list of requests'
-      throw refusal('item', message, 'name a collection of version 2.0 or 2.1 first, and its environment behind it')
+      throw refusal(message, 'name a collection of version 2.0 or 2.1 first, and its environment behind it')
     }
     const { environment, globals } = readOthers(context)
     const name = textOf(mapOf(data.info).name)
@@ -76,6 +76,9 @@ export const importer: Importer = {
 function contentOf({ data }: ForeignFile): RawMap {
   return [mapOf(data).collection, mapOf(data).environment, data].find(isMap) ?? {}
 }
+
+/** For it to be put behind the collection, in whatever order they are named. */
+export const isEnvironmentFile = (file: ForeignFile): boolean => isEnvironment(contentOf(file))
 
 function isFirstVersion(data: RawMap): boolean {
   return (
@@ -96,11 +99,7 @@ function readOthers({ others, environment: wanted, remarks }: ImportContext): {
 } {
   for (const other of others) {
     if (Array.isArray(contentOf(other).values)) continue
-    throw refusal(
-      other.name,
-      `${other.name} is no environment of Postman`,
-      'name environments and globals as they are exported',
-    )
+    throw refusal(`${other.name} is no environment of Postman`, 'name environments and globals as they are exported')
   }
   const all = others.map(contentOf)
   const globals = all.filter((one) => one._postman_variable_scope === 'globals')
@@ -109,7 +108,6 @@ function readOthers({ others, environment: wanted, remarks }: ImportContext): {
   if (wanted !== undefined && chosen === undefined) {
     const names = environments.map((one) => textOf(one.name)).join(', ')
     throw refusal(
-      '--environment',
       `there is no environment ${wanted}`,
       names ? `take one of ${names}` : 'name its file behind the collection',
     )
