@@ -68,4 +68,47 @@ describe('a curl command, as it is sent', () => {
     )
     assert.doesNotMatch(text, /hunter/)
   })
+
+  it('reads what terminals, chats and word processors have made of it', () => {
+    const pasted = [
+      `ann@box:~/shop$ curl ${AT} -H 'x-a: b c' -d n=1`,
+      `PS C:\\shop> curl.exe ${AT} \`\n>> -H "x-a: b c" -d n=1`,
+      `C:\\shop>curl ${AT} ^\r\nMore? -H "x-a: b c" -d n=1`,
+      `curl <${AT}> –H “x-a: b c” —data n=1`,
+      `curl ${AT}\u200b \\\n\n  -H 'x-a: b c'\r  -d n=1\r`,
+      `So:\n\`\`\`\ncurl ${AT} -H 'x-a: b c' -d n=1\n\`\`\``,
+    ]
+    for (const text of pasted)
+      assert.deepEqual(
+        of(text).requests,
+        [{ method: 'POST', url: '/', headers: { 'x-a': 'b c' }, form: { n: '1' } }],
+        text,
+      )
+  })
+
+  it('reads what browsers once copied for cmd', () => {
+    for (const body of ['"{""a"":1}"', '"^{^\\^"a^\\^":1^}"'])
+      assert.deepEqual(of(`curl "${AT}" --json ${body}`).http.json, { a: 1 })
+  })
+
+  it('fires at no stray word, and tells of an option that lacks its value', () => {
+    const { requests, said } = of(`curl $OPTIONS ${AT}/a stray -H`)
+    assert.deepEqual(requests, ['/a'])
+    assert.match(said, /words beside the URL.*--header without its value/)
+  })
+
+  it('extracts what jq takes out of an answer', () => {
+    const { suite, requests, leftOut } = of(
+      `TOKEN=$(curl ${AT} | jq -r '.a[0].b')\ncurl ${AT} -H "authorization: Bearer $TOKEN"`,
+    )
+    assert.deepEqual(suite.scenarios[0].steps[0].extract, { TOKEN: 'json:$.a[0].b' })
+    assert.deepEqual([requests[1].headers, leftOut], [{ authorization: 'Bearer {{TOKEN}}' }, []])
+  })
+
+  it('keeps octets that are no text', () => {
+    assert.deepEqual(
+      [...of(`curl ${AT} --data-binary $'\\x1f\\x8b\\xff'`).files.values()],
+      [Buffer.of(0x1f, 0x8b, 0xff)],
+    )
+  })
 })

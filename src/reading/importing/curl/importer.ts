@@ -2,18 +2,23 @@
 
 import { VajraError } from '../../../base/errors.ts'
 import { LIMITS } from '../../../base/limits.ts'
+import { BUILTIN_NAMES } from '../../../suite/answers/extractions.ts'
 import type { Draft, ForeignFile, ImportContext, Importer, Written } from '../common/importer.ts'
 import { firstLoad } from '../common/remarks.ts'
 import { isSecret } from '../common/secrets.ts'
 import { mark } from '../recorded/marks.ts'
 import { envOf, METHODS, RequestWriter, ROOM, type Sent } from '../recorded/writer.ts'
 import { optionsOf } from './options.ts'
+import { codeOf, isDocument, plainOf } from './pasted.ts'
 import { CurlRequest } from './request.ts'
 import { bashCommand, type Command, cmdCommand, type Lookup, matchAt } from './words.ts'
 
 /** Behind a prompt, or where its output is kept. */
 const CURL = /(?:[$%>] +|[A-Z]:\\[^>\n]{0,200}> ?)?(\w{1,64}="?\$\( ?)?(?:sudo |time )?curl(?:\.exe)?(?=\s)/y
 const ASSIGNMENT = /(?:\$ )?(?:export |set |readonly |local )?([A-Za-z_]\w*)=/y
+/** One value of JSON, as a text. */
+const JQ = /\|\s*jq +(?:-r|--raw-output) +(['"]?)((?:\.[A-Za-z_]\w*|\.?\[\d+\])+)\1 *\)"?/y
+const BUILTIN: ReadonlySet<string> = new Set(BUILTIN_NAMES)
 /** In the name of a variable: not that of `KEYWORD` or `AUTHOR`. */
 const SECRET_WORD = /secret|passw|token|cred|(key|pass|auth)(?![a-z])/i
 /** What does nothing to requests. */
@@ -22,13 +27,14 @@ const IDLE = /(?:#|(?:```|~~~)|(?:rem|@?echo|printf|set -\w+)\b)[^\n|]*(?=\n|$)|
 export const importer: Importer = {
   name: 'curl',
   title: 'curl commands',
-  recognises({ name, text }) {
-    const lines = text
-      .slice(0, 100_000)
+  recognises(file) {
+    const { name, text } = file
+    const lines = plainOf(text.slice(0, 100_000))
       .split('\n')
       .map((line) => line.trim())
     const isCurl = (line: string) => matchAt(CURL, `${line} `, 0) !== null
     if (/\.(sh|bash|bat|cmd|curl|md)$/i.test(name) || text.startsWith('#!')) return lines.some(isCurl)
+    if (isDocument(file) && file.data === undefined) return lines.some(isCurl)
     const first = lines.find(
       (line) => isCurl(line) || (line && !matchAt(IDLE, line, 0) && !matchAt(ASSIGNMENT, line, 0)),
     )
@@ -53,22 +59,6 @@ function read(file: ForeignFile, context: ImportContext): Draft {
   return { suite: { target, env: envOf(steps), scenarios: [scenario] }, files: script.writer.files }
 }
 
-/** Of a document, only what is between fences, and commands that are indented; the lines keep their numbers. */
-function codeOf({ name, text }: ForeignFile): string {
-  const plain = text.replaceAll('\r\n', '\n').replace(/^\uFEFF/, '')
-  if (!/\.md$/i.test(name) || !plain.includes('```')) return plain
-  let isCode = false
-  let goesOn = false
-  const lines = plain.split('\n').map((line) => {
-    const isCommand = goesOn || /^( {4}|\t)\s*(\$ )?curl /.test(line)
-    goesOn = isCommand && line.endsWith('\\')
-    if (!line.trimStart().startsWith('```')) return isCode || isCommand ? line : ''
-    isCode = !isCode
-    return ''
-  })
-  return lines.join('\n')
-}
-
 class Script {
   readonly writer = new RequestWriter()
   readonly #text: string
@@ -90,6 +80,7 @@ class Script {
   /** What the script itself sets is filled in, but for secrets. */
   readonly #lookup: Lookup = (name, otherwise) => {
     const value = this.#values.get(name) ?? otherwise
+    if (value === mark(name)) return value
     const isHidden = (SECRET_WORD.test(name) && !/^https?:\/\/[^@?]*$/.test(value ?? '')) || isSecret(name, value ?? '')
     return value !== undefined && !isHidden ? value : mark(`env.${/^\d/.test(name) ? `ARGUMENT_${name}` : name}`)
   }
@@ -112,12 +103,13 @@ class Script {
     const curl = matchAt(CURL, text, at)
     if (curl) {
       this.#isInOther = false
-      const isCmd = this.#isBatch || /\s\^"|\^\s*$|^[A-Z]:\\/.test(text.slice(at, lineEnd))
+      const isCmd = this.#isBatch || /\s\^"|\^\s*$|^[A-Z]:\\|\s"\^[{[]|\s"[{[]+""\w/.test(text.slice(at, lineEnd))
       const command = (isCmd ? cmdCommand : bashCommand)(text, at + curl[0].length, this.#lookup)
+      const before = this.#steps.length
       if (command === undefined) this.#leave('a command with a quote or a bracket that is not closed')
       else this.#command(command)
-      if (curl[1]) this.#leave('the shell keeps what it is answered: write `extract` for what later steps need of it')
-      return command?.end ?? lineEnd
+      const end = command?.end ?? lineEnd
+      return curl[1] ? this.#kept(curl[1].split('=')[0]!, this.#steps.slice(before), end) : end
     }
     const assignment = matchAt(ASSIGNMENT, text, at)
     if (assignment && !text.slice(at, lineEnd).includes('$(')) {
@@ -135,6 +127,20 @@ class Script {
       this.#leave('text or commands other than curl: pipes, loops and conditions are not followed')
     this.#isInOther = true
     return lineEnd
+  }
+
+  /** What the shell keeps of an answer. @returns where the next statement begins */
+  #kept(name: string, [step, ...more]: readonly Written[], end: number): number {
+    const [piped, , path] = matchAt(JQ, this.#text, end) ?? []
+    this.#values.delete(name)
+    if (piped === undefined || step === undefined || more.length > 0 || !/^[A-Za-z_]/.test(name) || BUILTIN.has(name)) {
+      this.#leave('the shell keeps what it is answered: write `extract` for what later steps need of it')
+      return end
+    }
+    step.extract = { [name]: `json:$${path!.replaceAll('.[', '[')}` }
+    this.#values.set(name, mark(name))
+    this.#context.remarks.carried()
+    return end + piped.length
   }
 
   #leave(text: string): void {
@@ -184,7 +190,11 @@ class Script {
     if (!METHODS.includes(method)) return 'a request with a method that suites do not have'
     const plain = url.replace(/^\uFDD0[^\uFDD1]*\uFDD1/, 'http://host').replaceAll(/\uFDD0[^\uFDD1]*\uFDD1/g, '1')
     const { protocol = '', hostname = '' } = URL.parse(plain) ?? {}
-    const isAddress = /^https?:$/.test(protocol) && /^[\w.:[\]-]+$/.test(hostname) && url.length <= LIMITS.urlLength
+    const isAddress =
+      /^https?:$/.test(protocol) &&
+      /^[\w.:[\]-]+$/.test(hostname) &&
+      !/\/\/[^/?]*[–—‘’“”]/.test(plain) &&
+      url.length <= LIMITS.urlLength
     return isAddress ? undefined : 'a request whose URL is none of http or https: fill in its placeholders'
   }
 }

@@ -47,9 +47,15 @@ function longName(written: string): string {
   return only !== undefined && more.length === 0 ? only : written
 }
 
+/** Word processors make one dash of one hyphen or of two. */
+function withHyphens(word: string): string {
+  const [, name] = /^-?[–—]([A-Za-z][\w.-]*)$/.exec(word) ?? []
+  return name === undefined ? word : `${KNOWN.has(name) || name.includes('-') ? '--' : '-'}${name}`
+}
+
 /** Nobody writes `100` for a host, which curl would read as 0.0.0.100. */
-const looksLikeUrl = (word: string): boolean =>
-  /^(https?:\/\/|localhost\b|\uFDD0|[\w.-]+(\.\w+\/|:\d+(\/|$)))/i.test(word)
+export const looksLikeUrl = (word: string): boolean =>
+  /^([a-z]+:\/\/|localhost\b|\uFDD0|[\w.-]+(\.\w+\/|:\d+(\/|$)))/i.test(word)
 
 export type Option = readonly [name: string, value: string]
 
@@ -65,10 +71,12 @@ export function optionsOf(words: readonly string[]): Option[][] {
     if (name === 'next') lists.push([])
     else if (name.startsWith('no-') && KNOWN.has(name.slice(3)))
       lists.push(lists.pop()!.filter(([other]) => other !== name.slice(3)))
+    else if (WITH_VALUE.has(name) && (joined ?? words[at]) === undefined)
+      lists.at(-1)!.push([`${name} without its value`, ''])
     else lists.at(-1)!.push([name, takesValue(name) ? (joined ?? words[at++] ?? '') : ''])
   }
   while (at < words.length) {
-    const word = words[at++]!
+    const word = withHyphens(words[at++]!)
     const long = /^--([\w.-]+)(?:=(.*))?$/s.exec(word)
     if (long) add(longName(long[1]!), long[2])
     else if (word === '--' || word.trim() === '') continue

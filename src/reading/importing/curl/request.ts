@@ -6,11 +6,14 @@ import type { ImportContext, Written } from '../common/importer.ts'
 import { encoded, hasMarks, templateOf } from '../recorded/marks.ts'
 import { type Body, headerOf, type Pair, type Part, partsOf, type Sent, uploadDoubts } from '../recorded/writer.ts'
 import { formField } from './form-field.ts'
-import { HARMLESS, type Option } from './options.ts'
+import { HARMLESS, looksLikeUrl, type Option } from './options.ts'
 import type { Input } from './words.ts'
 
 const DATA = ['data', 'data-ascii', 'data-binary', 'data-raw', 'data-urlencode', 'json']
 const AS_HEADER = { 'user-agent': 'user-agent', referer: 'referer' }
+
+/** A value that an earlier step has extracted, alone or behind a scheme. */
+const OF_ANSWER = /^([A-Za-z][\w-]* )?\uFDD0\w+\uFDD1$/
 
 /** `env:NAME` for a text that is a variable alone, or one behind a scheme. */
 const asReference = (text: string): string => text.replace(/^([A-Za-z][\w-]* )?\uFDD0env\.(\w+)\uFDD1$/, '$1env:$2')
@@ -73,7 +76,7 @@ export class CurlRequest {
     )
     if (isGet && data && 'text' in data) query.unshift(data.text)
     // Each upload goes with one URL, in their order.
-    const requests = this.#all('url').map(([, url], index) => {
+    const requests = this.#urls().map((url, index) => {
       const upload = uploads[index]
       const own = upload === undefined ? body : this.#file(upload)
       return {
@@ -88,9 +91,22 @@ export class CurlRequest {
     )
     if (others.size > 0) this.doubts.push(`not carried over: ${[...others].map((name) => `--${name}`).join(', ')}`)
     if (headerOf(headers, 'user-agent') === '\0') this.doubts.push('a suite always sends a `user-agent`')
+    if (headers.some(([name]) => /^if-(none-match|modified-since)$/.test(name)))
+      this.doubts.push('it asks whether something has changed: take the header `if-…` out, or 304s are measured')
     // A header without a value takes away what curl would send.
     const kept = headers.filter(([, value]) => value !== '\0')
     return { sent: requests.map((request) => ({ ...request, headers: kept })), settings }
+  }
+
+  /** To curl each stray word is a host. Beside a whole URL it is what a lost quote has left, and nothing to fire at. */
+  #urls(): string[] {
+    const words = this.#all('url').map(([, word]) => word.replaceAll(/[\u200b-\u200d\u2060\ufeff]/g, ''))
+    // So is a variable alone, which has options in it.
+    const hasWhole = words.some((word) => word.includes('://'))
+    const urls = words.filter((word) => looksLikeUrl(word) && !(hasWhole && /^\uFDD0[^\uFDD1]*\uFDD1$/.test(word)))
+    if (urls.length === 0 || urls.length === words.length) return words
+    this.doubts.push('words beside the URL are left out: see whether a quote is missing, or a variable has options')
+    return urls
   }
 
   #url(written: string, query: string, upload: string | undefined): string {
@@ -145,7 +161,7 @@ export class CurlRequest {
   /** A credential is one reference, so that one which is put together needs a variable of its own. */
   #credential(value: string, name: string): string {
     const reference = asReference(value)
-    if (!hasMarks(reference)) return reference
+    if (!hasMarks(reference) || (name !== 'username' && name !== 'password' && OF_ANSWER.test(value))) return reference
     const variable = name.toUpperCase().replaceAll(/\W/g, '_')
     this.doubts.push(`set ${variable} to the whole value of ${name}`)
     return `env:${variable}`

@@ -100,7 +100,14 @@ export function bashCommand(text: string, from: number, lookup: Lookup): Command
       if (quoted === null) return undefined
       add(character === '$' ? unescaped(quoted[1]!) : quoted[1]!, quoted[0].length)
     } else if (/[ \t\xa0]/.test(character)) next(1)
-    else if (text.startsWith('<<', at) && matchAt(HERE, text, at)) {
+    else if (word === undefined && matchAt(ADORNED, text, at)) {
+      const [whole, double, single, link] = matchAt(ADORNED, text, at)!
+      if (link === undefined) doubts.push('typographic quotes are read as plain ones')
+      add(link ?? (double ?? single!).replaceAll(/[“”]/g, '"').replaceAll(/[‘’]/g, "'"), whole.length)
+    } else if (character === '\n' && here === null && matchAt(LOST_OPTION, text, at)) {
+      doubts.push('lines that begin with an option are taken to go on with the command')
+      next(matchAt(LOST_OPTION, text, at)![0].length)
+    } else if (text.startsWith('<<', at) && matchAt(HERE, text, at)) {
       here = matchAt(HERE, text, at)
       next(here![0].length)
     } else if (word === undefined && matchAt(ARROW, text, at)) {
@@ -147,6 +154,12 @@ function expandedDocument(text: string, lookup: Lookup, doubts: string[]): strin
     return whole.startsWith('$(') ? outputOf(whole, doubts) : expanded([whole, bare, braced, otherwise], lookup, doubts)
   })
 }
+
+/** A word in the quotes of a word processor, or a URL in the brackets of a chat. */
+const ADORNED = /(?:“([^\n]{0,9999}?)”|‘([^\n]{0,9999}?)’|<(https?:\/\/[^\s<>|]+)(?:\|[^\n>]*)?>)(?=\s|$)/y
+
+/** No command begins so: a backslash before it was lost, or has an empty line behind it. */
+const LOST_OPTION = /\s{1,200}(?=-[A-Za-z] |--[a-z]{3})/y
 
 /** Not the bracket of a `<placeholder>`. */
 const ARROW = /<<<|<(?![<(]|[\w -]*\w>)/y

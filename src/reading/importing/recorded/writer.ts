@@ -101,7 +101,16 @@ export class RequestWriter {
   #body(body: Body, type: string, fill: Fill): Written {
     if ('file' in body) return { body }
     if ('bytes' in body) return { body: { file: this.#file(body.bytes, 'bin') } }
-    if ('parts' in body) return { multipart: body.parts.map((part) => this.#part(part, fill)) }
+    if ('parts' in body) {
+      const parts = body.parts.filter(({ filename }) => filename !== '')
+      if (parts.length < body.parts.length) this.#doubts.push('an upload for which no file was chosen is left out')
+      return parts.length === 0 ? {} : { multipart: parts.map((part) => this.#part(part, fill)) }
+    }
+    // Browsers and shells write each octet of what is no text as a character.
+    if (/[^\t-\r -\uffff]/.test(body.text) && /[\x80-\xff]/.test(body.text) && !/[\u0100-\uffff]/.test(body.text)) {
+      this.#doubts.push('the body is no text: each of its characters is taken for one octet')
+      return this.#body({ bytes: Buffer.from(body.text, 'latin1') }, type, fill)
+    }
     let isFilled = hasMarks(body.text)
     const field: Fill = (value, name) => {
       const filled = this.#hidden(fill(value, name), name)
@@ -228,7 +237,7 @@ export function partsOf(text: string, type: string): Part[] | undefined {
     const [, name] = /\bname="([^"]+)"/.exec(head) ?? []
     if (gap === null || name === undefined) return undefined
     const value = piece.slice(gap.index + gap[0].length).replace(/\r?\n$/, '')
-    const filename = /\bfilename="([^"]+)"/.exec(head)?.[1]
+    const filename = /\bfilename="([^"]*)"/.exec(head)?.[1]
     parts.push({ name, value, filename, type: /^content-type: *(.+)/im.exec(head)?.[1] })
   }
   return parts.length > 0 ? parts : undefined
