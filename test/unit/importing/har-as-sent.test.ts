@@ -62,4 +62,41 @@ describe('a recording, as it was sent', () => {
     const sends = { a: 'eyJa.eyJhunter.b', query: 'mutation { login(password: "hunter2") }' }
     assert.doesNotMatch(of([{ ask: 'POST /verify/eyJa.eyJhunter.c', sends }]).text, /hunter/)
   })
+
+  it('takes an id from the answer that made it, and not from a later list', () => {
+    const { steps } = of([
+      { ask: 'POST /orders', answer: { id: 1036 } },
+      { ask: 'GET /orders', answer: [{ id: 1001 }, { id: 1036 }] },
+      { ask: 'DELETE /orders/1036' },
+    ])
+    assert.deepEqual([steps[0].extract, steps[1].extract], [{ orderId: 'json:$.id' }, undefined])
+  })
+
+  it('finds ids that are longer than numbers', () => {
+    const { steps } = of([
+      { ask: 'GET /a', answer: '{"big":9876543210987654321}' },
+      { ask: 'GET /b/9876543210987654321' },
+    ])
+    assert.equal(steps[1].http, '/b/{{big}}')
+  })
+
+  it('encodes the listed fields of a form once', () => {
+    const form = (value: string, headers = {}) =>
+      posted({ mimeType: 'application/x-www-form-urlencoded', params: [{ name: 'a', value }] }, headers).http.form.a
+    assert.deepEqual(
+      [form('p%40q'), form('1+1 50%'), form('p%40q', { 'content-length': '9' })],
+      ['p@q', '1+1 50%', 'p%40q'],
+    )
+  })
+
+  it('tells of an upload without a file', () => {
+    const text = '--b\r\nContent-Disposition: form-data; name="f"; filename=""\r\n\r\n\r\n--b--'
+    assert.match(posted({ mimeType: 'multipart/form-data; boundary=b', text }).said, /no file was chosen/)
+  })
+
+  it('tells where the browser has taken the session out', () => {
+    const told = (gives = {}) => of([{ ask: 'POST /login', sends: 'password=x', gives }, { ask: 'GET /me' }]).leftOut
+    assert.match(told()[0]!.text, /with sensitive data/)
+    assert.deepEqual(told({ 'set-cookie': 'a=b' }), [])
+  })
 })

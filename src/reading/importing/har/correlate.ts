@@ -51,7 +51,7 @@ export class Correlation {
       sources.splice(same.length, 0, { ...given, step })
       this.#given.set(
         value,
-        sources.filter((source, index) => index < MOST_SOURCES || source.name),
+        sources.filter((source, index) => index < MOST_SOURCES || source.name || isMade(source)),
       )
     }
   }
@@ -104,7 +104,8 @@ export class Correlation {
         (isSure || agrees(source, field)) &&
         (source.name || Object.keys(source.step.extract ?? {}).length < LIMITS.extractions),
     )
-    const source = fitting.find(({ name }) => name) ?? fitting.find((each) => agrees(each, field)) ?? fitting[0]
+    const made = fitting.findLast(isMade)
+    const source = fitting.find(({ name }) => name) ?? made ?? fitting.find((each) => agrees(each, field)) ?? fitting[0]
     if (source === undefined) {
       if (!this.#given.has(value)) this.#own.add(isSure ? value : `${stem(field)} ${value}`)
       return undefined
@@ -128,6 +129,12 @@ export class Correlation {
     this.#names.add(name)
     return name
   }
+}
+
+/** The id of what a request has made is the user's own; the same place in a later list may be somebody else's. */
+function isMade({ step, extract, key }: Source): boolean {
+  const from = typeof extract === 'string' ? extract : extract.from
+  return (step.http as Written).method === 'POST' && ID.test(key) && !/\[\d+\]/.test(from)
 }
 
 /** A short value counts only where the request calls it what the answer did. */

@@ -49,7 +49,7 @@ function entryOf(raw: RawMap, number: number, start: number): Entry {
   if (url?.search === '') url.search = formOf(pairsOf(request.queryString))
   const headers = headersOf(request.headers)
   const type = headerOf(headers, 'content-type') ?? textOf(posted.mimeType)
-  const body = bodyOf(posted, type)
+  const body = bodyOf(posted, type, Number(headerOf(headers, 'content-length') ?? textOf(request.bodySize)))
   if (body && type && headerOf(headers, 'content-type') === undefined) headers.push(['content-type', type])
   // Tools that are no browsers may have cookies in their list alone.
   if (headerOf(headers, 'cookie') === undefined)
@@ -97,7 +97,16 @@ const headersOf = (list: unknown): Pair[] =>
 const formOf = (pairs: readonly Pair[]): string =>
   new URLSearchParams(pairs.map((pair): [string, string] => [...pair])).toString()
 
-function bodyOf(posted: RawMap, type: string): Body | undefined {
+/** Some recorders list the fields as they were sent, and others decoded: the length tells, else how they look. */
+function recordedForm(pairs: readonly Pair[], length: number): string {
+  const asListed = pairs.map((pair) => pair.join('=')).join('&')
+  const looksEncoded =
+    /%[\da-f]{2}/i.test(asListed) && pairs.flat().every((one) => /^([\w.*~+!'()-]|%[\da-f]{2})*$/i.test(one))
+  return (length > 0 ? length === asListed.length && !/[^!-~]/.test(asListed) : looksEncoded) ? asListed : formOf(pairs)
+}
+
+/** @param length of what was sent, where that is told */
+function bodyOf(posted: RawMap, type: string, length: number): Body | undefined {
   const isEncoded = (posted.encoding ?? posted._encoding) === 'base64'
   const text = isEncoded ? fromBase64(textOf(posted.text)) : textOf(posted.text)
   if (isEncoded && /[\0\uFFFD]/.test(text)) return { bytes: Buffer.from(textOf(posted.text), 'base64') }
@@ -106,7 +115,7 @@ function bodyOf(posted: RawMap, type: string): Body | undefined {
   if (text !== '') return { text }
   const params = listOf(posted.params).map(mapOf)
   if (params.length === 0) return undefined
-  if (!/^multipart/i.test(type)) return { text: formOf(pairsOf(params)) }
+  if (!/^multipart/i.test(type)) return { text: recordedForm(pairsOf(params), length) }
   const partOf = (param: RawMap): Part => ({
     name: textOf(param.name),
     value: textOf(param.value),

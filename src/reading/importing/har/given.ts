@@ -44,9 +44,13 @@ export function* givenBy(visit: Visit): Generator<Given> {
   if (visit.hops.length > 0) yield* inAddress(last.url.href, 'url')
 }
 
+/** Ids may be longer than numbers are. */
+const withDigits = (_: string, value: unknown, read?: { source?: string }): unknown =>
+  typeof value === 'number' && !Number.isSafeInteger(value) && /^\d+$/.test(read?.source ?? '') ? read?.source : value
+
 function parsed(text: string): unknown {
   try {
-    return JSON.parse(text)
+    return JSON.parse(text, /\d{16}/.test(text) ? withDigits : undefined)
   } catch {
     return undefined
   }

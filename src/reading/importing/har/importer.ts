@@ -50,6 +50,7 @@ function read(file: ForeignFile, context: ImportContext): Draft {
   }
   addThinking(taken, remarks)
   tellOfCookies(taken, entries, remarks)
+  if (writer.secrets.size > 0) tellOfLostLogin(entries, remarks)
   const steps = grouped(taken, log)
   const scenario = { name: 'visit', load: firstLoad(remarks), cookies: 'iteration', steps }
   return { suite: { env: envOf(steps), scenarios: [scenario] }, files: writer.files, secrets: writer.secrets }
@@ -156,6 +157,18 @@ function tellOfCookies(taken: readonly Taken[], entries: readonly Entry[], remar
   if (lacking.size === 0) return
   const names = [...lacking].slice(0, 8).join(', ') + (lacking.size > 8 ? ', …' : '')
   remarks.leftOut(place, `cookies that no answer had set (${names}): if one is a session, record its login too`)
+}
+
+/** A password that is posted leads to a cookie or a token, unless the browser has taken those out of the recording. */
+function tellOfLostLogin(entries: readonly Entry[], remarks: Remarks): void {
+  const login = entries.find(({ body }) => body !== undefined && 'text' in body && /passw/i.test(body.text))
+  const hasAny = entries.some(({ headers, answerHeaders }) =>
+    [...headers, ...answerHeaders].some(([name]) => name === 'set-cookie' || isCredentialHeader(name)),
+  )
+  if (login === undefined || login === entries.at(-1) || hasAny) return
+  const text =
+    'what its login led to: no request has a cookie or `authorization`. In Chrome export "with sensitive data"'
+  remarks.leftOut(`entry ${login.number}`, text)
 }
 
 /** What follows each other and has the same key. */
