@@ -45,4 +45,10 @@ describe('an operation of OpenAPI, as it is to be sent', () => {
     const { http } = of(posting({ example: '<password>hunter2</password>' }, 'text/xml'))
     assert.equal(http.body, '<password>{{env.API_PASSWORD}}</password>')
   })
+
+  it('heeds the type and the steps of a number, and tells where digits are lost', () => {
+    const properties = { a: { type: 'string', example: 12 }, b: { type: 'integer', minimum: 1, multipleOf: 5 } }
+    assert.deepEqual(of(posting({ schema: { properties } })).http.json, { a: '12', b: 5 })
+    assert.match(of(posting({ example: { id: 2 ** 60 } })).comments.join(), /rounded/)
+  })
 })

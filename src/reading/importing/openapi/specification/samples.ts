@@ -135,6 +135,9 @@ function prune(root: unknown, references: References, doubts: Set<Doubt>): RawMa
     const xml = Object.entries(mapOf(schema.xml)).filter(([, value]) => typeof value !== 'object')
     const named = xml.length > 0 ? { xml: Object.fromEntries(xml) } : {}
     const given = givenBy(schema)
+    // YAML makes a number of a text that has no quotes.
+    if (schema.type === 'string' && typeof given === 'number')
+      return { ...named, example: String(bounded(given, doubts)) }
     if (given !== undefined) return { ...named, example: bounded(given, doubts) }
     if (schema.type !== 'object' && schema.type !== 'array') return { ...named, ...leaf(schema, doubts) }
     const self = references.follow(written)
@@ -190,6 +193,9 @@ function leaf(schema: Flat, doubts: Set<Doubt>): RawMap {
   if (schema.type === 'boolean') return { type: 'boolean' }
   if (schema.type === 'integer' || schema.type === 'number') {
     const bounds = numbers('minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum')
+    const step = Number(schema.multipleOf)
+    const least = Math.ceil(Number(bounds.minimum) / step) * step
+    if (step > 0 && Number.isFinite(least) && bounds.exclusiveMinimum === undefined) return { example: least }
     // No id, page or quantity is 0.
     return {
       type: schema.type,
