@@ -2,9 +2,9 @@
 
 import { parse } from 'yaml'
 import { type Problem, VajraError } from '../../base/errors.ts'
-import { isMap } from '../../suite/notation/raw.ts'
+import { isMap, listOf } from '../../suite/notation/raw.ts'
 import { parseSuite } from '../suites/parse.ts'
-import type { Draft, ForeignFile, ImportContext, Importer } from './common/importer.ts'
+import type { Draft, ForeignFile, ImportContext, Importer, Written } from './common/importer.ts'
 import { type LeftOut, leftOutLines, Remarks } from './common/remarks.ts'
 import { type Credentials, takeOutCredentials } from './finishing/credentials.ts'
 import { suiteText } from './finishing/suite-text.ts'
@@ -16,7 +16,8 @@ import {
   shortenRequests,
   takeOutTarget,
 } from './finishing/tidy.ts'
-import { IMPORTERS } from './importers.ts'
+import { IMPORTERS, OF_DATA, WITH_OTHERS } from './importers.ts'
+import { whyUnread } from './unread.ts'
 
 /** Of what is left out, so many stand in the suite. */
 const LISTED = 30
@@ -34,6 +35,8 @@ export interface Imported {
   readonly comments: readonly string[]
   /** Never to be written anywhere. */
   readonly credentials: Credentials
+  /** Of the environment, that have to be set where it runs. */
+  readonly variables: readonly string[]
   /** What keeps the suite from being valid, with places in its text. */
   readonly problems: readonly Problem[]
 }
@@ -81,7 +84,8 @@ export function importerOf(file: ForeignFile): Importer | undefined {
 /** @throws VajraError SUITE_INVALID where nothing can be made of it, OPTION_INVALID for a format that is none */
 export function importSuite(file: ForeignFile, { format, ownPrefix = '', ...given }: ImportOptions = {}): Imported {
   const importer = format === undefined ? importerOf(file) : IMPORTERS.find(({ name }) => name === format)
-  if (importer === undefined) throw unknown(file, format)
+  if (importer === undefined) throw (format === undefined && whyUnread(file, false)) || unknown(file, format)
+  checkFiles(importer, file, given.others ?? [])
   const remarks = new Remarks()
   const context: ImportContext = {
     others: [],
@@ -115,8 +119,36 @@ export function importSuite(file: ForeignFile, { format, ownPrefix = '', ...give
     leftOut,
     comments,
     credentials,
+    variables: variablesOf(suite),
     problems,
   }
+}
+
+/** @throws VajraError for a file that would be passed over, or blamed for something else than its syntax */
+function checkFiles(importer: Importer, file: ForeignFile, others: readonly ForeignFile[]): void {
+  const [other] = others
+  if (other !== undefined && !WITH_OTHERS.includes(importer)) {
+    throw new VajraError('OPTION_INVALID', `${other.name} would not be read: this format has no further files`, {
+      hint: 'import each file by itself',
+    })
+  }
+  if (!OF_DATA.includes(importer)) return
+  for (const one of [file, ...others]) {
+    const why = one.data === undefined ? whyUnread(one, true) : undefined
+    if (why !== undefined) throw why
+  }
+}
+
+/** What `env` lists without a value, and what references name. */
+function variablesOf(suite: Written): string[] {
+  const listed = listOf(suite.env)
+    .map(String)
+    .filter((entry) => !entry.includes('='))
+  const named = [...JSON.stringify(suite).matchAll(/(?<=[" (])env:(\w+)(?=[",)])|\{\{env\.(\w+)\}\}/g)].map(
+    ([, one, other]) => one ?? other!,
+  )
+  const given = listOf(suite.env).map((entry) => /^(\w+)=/.exec(String(entry))?.[1])
+  return [...new Set([...listed, ...named])].filter((name) => !given.includes(name))
 }
 
 /** A target of the environment is filled in where the suite is run. */

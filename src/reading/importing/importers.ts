@@ -12,3 +12,9 @@ import { importer as postman } from './postman/importer.ts'
 import { importer as vegeta } from './vegeta/vegeta.ts'
 
 export const IMPORTERS: readonly Importer[] = [artillery, vegeta, openapi, curl, har, insomnia, postman, jmeter, k6]
+
+/** Those that take further files, as environments. */
+export const WITH_OTHERS: readonly Importer[] = [artillery, insomnia, postman]
+
+/** Those whose files are JSON or YAML. */
+export const OF_DATA: readonly Importer[] = [artillery, openapi, har, insomnia, postman]

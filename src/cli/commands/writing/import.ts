@@ -23,14 +23,16 @@ export const importCommand = defineCommand({
     ['pbpaste | vajra import - --from curl', 'what a browser has copied'],
   ],
   async run({ positionals: [path = '-', ...others], settings }, context) {
-    const [{ importSuite }, { foreignOf, readForeign, surroundingsOf }, { importedText }] = await Promise.all([
-      import('../../../reading/importing/import-suite.ts'),
-      import('../../suites/importing/foreign-files.ts'),
-      import('../../suites/importing/told.ts'),
-    ])
-    const { from: format, into, environment, json } = settings
-    const file = path === '-' ? foreignOf('', await context.readStdin()) : readForeign(path)
-    const given = { format, environment, others: others.map(readForeign), staticFiles: settings.static ?? 'leave' }
+    const [{ importSuite }, { foreignOf, namedFiles, readForeign, surroundingsOf }, { importedText, variablesText }] =
+      await Promise.all([
+        import('../../../reading/importing/import-suite.ts'),
+        import('../../suites/importing/foreign-files.ts'),
+        import('../../suites/importing/told.ts'),
+      ])
+    const { from: format, into, json } = settings
+    const first = path === '-' ? foreignOf('', await context.readStdin()) : readForeign(path)
+    const { file, ...named } = namedFiles(first, others, settings.environment)
+    const given = { format, ...named, staticFiles: settings.static ?? 'leave' }
     const imported = importSuite(file, {
       ...given,
       ownHosts: settings['own-host'],
@@ -40,7 +42,7 @@ export const importCommand = defineCommand({
     if (json) context.stdout.write(jsonText(documentOf(imported, written)))
     else {
       if (into === undefined) context.stdout.write(imported.text)
-      context.stderr.write(importedText(imported))
+      context.stderr.write(importedText(imported) + variablesText(imported))
       if (written.length > 0) context.stderr.write(`Written: ${written.join(', ')}\n`)
     }
     const { problems } = imported
@@ -51,7 +53,7 @@ export const importCommand = defineCommand({
 })
 
 function documentOf(
-  { format, text, whole, changed, leftOut, comments, credentials, problems }: Imported,
+  { format, text, whole, changed, leftOut, comments, credentials, variables, problems }: Imported,
   written: readonly string[],
 ) {
   return {
@@ -63,6 +65,7 @@ function documentOf(
     leftOut,
     comments,
     credentials: [...credentials.keys()],
+    variables,
     problems,
   }
 }

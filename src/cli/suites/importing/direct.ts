@@ -3,7 +3,9 @@
 import { dirname } from 'node:path'
 import type { SuiteSource } from '../../../api/ports/node-port.ts'
 import { VajraError } from '../../../base/errors.ts'
+import { printable } from '../../../outputs/terminal/style.ts'
 import { importerOf, importSuite } from '../../../reading/importing/import-suite.ts'
+import { mapOf } from '../../../suite/notation/raw.ts'
 import type { ProcessContext } from '../../process/process-context.ts'
 import { foreignOf, readForeign, surroundingsOf } from './foreign-files.ts'
 import { importedText } from './told.ts'
@@ -23,10 +25,23 @@ export function directSuite(
   context: Pick<ProcessContext, 'stderr' | 'setVariable'>,
 ): SuiteSource | undefined {
   const file = text === undefined ? readForeign(path) : foreignOf(path === '-' ? '' : path, Buffer.from(text))
-  const format = text === undefined ? 'har' : importerOf(file)?.name
-  if (format === undefined || !DIRECT.includes(format)) return undefined
+  const importer = text === undefined ? undefined : importerOf(file)
+  const format = text === undefined ? 'har' : importer?.name
+  if (format === undefined) return undefined
+  if (!DIRECT.includes(format)) {
+    if (mapOf(file.data).scenarios !== undefined) return undefined
+    throw new VajraError(
+      'OPTION_INVALID',
+      `${path} is no suite (${importer?.title}), and needs a look before it is run`,
+      {
+        hint: `vajra import ${path} --into suite.yaml`,
+      },
+    )
+  }
   const imported = importSuite(file, { format, ownPrefix: 'IMPORTED_', ...surroundingsOf(file, dirname(path)) })
   context.stderr.write(importedText(imported))
+  if (imported.leftOut.some((one) => /--(environment|own-host|static)\b/.test(one.text)))
+    context.stderr.write(`These flags are of: vajra import ${printable(path)} --into suite.yaml\n`)
   if (imported.problems.length > 0) {
     const problems = imported.problems.map(({ line: _, column: __, ...problem }) => problem)
     throw new VajraError('OPTION_INVALID', `${path} cannot be run as it is`, {

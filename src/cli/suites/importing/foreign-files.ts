@@ -1,13 +1,14 @@
 /** Files of other tools, from the disk. */
 
 import { isUtf8 } from 'node:buffer'
-import { readFileSync, statSync } from 'node:fs'
+import { existsSync, readFileSync, statSync } from 'node:fs'
 import { dirname, isAbsolute, relative, resolve } from 'node:path'
 import { messageOf, VajraError } from '../../../base/errors.ts'
 import { LIMITS } from '../../../base/limits.ts'
 import { textOfBytes } from '../../../base/text-of-bytes.ts'
 import type { ForeignFile, ImportContext } from '../../../reading/importing/common/importer.ts'
 import { foreignFile } from '../../../reading/importing/import-suite.ts'
+import { isEnvironmentFile } from '../../../reading/importing/postman/importer.ts'
 import { textOfUtf16 } from '../../../reading/text/utf16.ts'
 
 /** @throws VajraError FILE_UNREADABLE, SUITE_TOO_LARGE */
@@ -22,17 +23,39 @@ export function readForeign(path: string): ForeignFile {
   } catch (cause) {
     if (cause instanceof VajraError) throw cause
     throw new VajraError('FILE_UNREADABLE', `cannot read ${path}: ${messageOf(cause)}`, {
-      hint: 'give the path of a file, or - for stdin',
+      hint: hintFor(path, cause),
       cause,
     })
   }
+}
+
+function hintFor(path: string, cause: unknown): string {
+  if (/^https?:\/\//.test(path)) return 'an import connects to nothing: curl URL | vajra import -'
+  if ((cause as NodeJS.ErrnoException).code === 'EISDIR')
+    return 'it is a folder: name the file in it, and its environment behind that'
+  return 'give the path of a file, or - for stdin'
+}
+
+/** As newman's users name them too: the environment first, or as the file of `--environment`. */
+export function namedFiles(
+  first: ForeignFile,
+  paths: readonly string[],
+  environment: string | undefined,
+): { file: ForeignFile; others: ForeignFile[]; environment: string | undefined } {
+  const isFile = environment?.endsWith('.json') === true && existsSync(environment)
+  const all = [first, ...(isFile ? [environment, ...paths] : paths).map(readForeign)]
+  const file = all.length === 1 ? first : (all.find((one) => !isEnvironmentFile(one)) ?? first)
+  return { file, others: all.filter((one) => one !== file), environment: isFile ? undefined : environment }
 }
 
 /** UTF-16 too, as PowerShell saves what is copied. @throws VajraError FILE_UNREADABLE */
 export function foreignOf(name: string, bytes: Uint8Array): ForeignFile {
   const text = textOfUtf16(bytes) ?? (isUtf8(bytes) ? new TextDecoder().decode(bytes) : textOfBytes(bytes))
   if (typeof text === 'string') return foreignFile(name, text.replace(/^\ufeff/, ''))
-  throw new VajraError('FILE_UNREADABLE', `${name || 'the input'} ${text.message}`, { hint: text.hint })
+  // What is whole in it has been read above.
+  const { message, hint } =
+    text.message === 'is UTF-16' ? { message: 'is UTF-16 that is cut off or damaged', hint: 'save it again' } : text
+  throw new VajraError('FILE_UNREADABLE', `${name || 'the input'} ${message}`, { hint })
 }
 
 /** @param into the folder of the suite */

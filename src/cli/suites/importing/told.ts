@@ -20,3 +20,8 @@ export function importedText({ title, whole, changed, leftOut, comments }: Impor
   ]
   return lines.map((line) => `${printable(line)}\n`).join('')
 }
+
+/** All at once: a run stops at the first that is missing. */
+export function variablesText({ variables }: Imported): string {
+  return variables.length === 0 ? '' : `Set in the environment where it runs: ${variables.join(', ')}\n`
+}
