@@ -122,6 +122,12 @@ describe('a request of Postman, as it is sent', () => {
     }
   })
 
+  it('asks for a credential that has more in it than what an answer gave', () => {
+    const header = listed({ authorization: 'Token token="{{a}}"', cookie: 'b={{a}}' })
+    const [, { http }] = journey('pm.environment.set("a", pm.response.json().a)', [{ url: AT, header }])
+    assert.deepEqual(http.headers, { authorization: 'Token env:TOKEN', cookie: 'b={{a}}' })
+  })
+
   it('tells where a value is given after it was needed', () => {
     const event = [script('test', 'pm.environment.set("id", pm.response.json().id)')]
     assert.match(postman({ url: `${AT}/{{id}}` }, {}, { event }).said, /need id, which this gives/)

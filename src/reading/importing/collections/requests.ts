@@ -73,9 +73,10 @@ function hidden(name: string, marked: string, { values }: Writing): string {
     : marked
 }
 
-/** A template where answers give it; else a reference, behind its scheme. */
+/** A template where an answer gives it, in a shape that suites take; else a reference, behind its scheme. */
 function credential(name: string, marked: string, writing: Writing): string {
-  if (writing.values.isFromAnswers(marked)) {
+  const shape = name === 'cookie' ? /^[^=; ]+=\uFDD0(; ?[^=; ]+=\uFDD0)*$/ : /^([A-Za-z][A-Za-z\d-]* )?\uFDD0$/
+  if (writing.values.isFromAnswers(marked) && shape.test(marked.replaceAll(MARK, OPEN))) {
     for (const [, answer = ''] of marked.matchAll(MARK)) writing.scope.credentials.add(answer)
     return writing.values.template(marked)
   }
