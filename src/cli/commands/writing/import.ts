@@ -13,29 +13,36 @@ export const importCommand = defineCommand({
   positionals: [
     { name: 'file', describe: 'what to import, - for stdin; further ones are its environments', repeatable: true },
   ],
-  flags: ['from', 'into', 'environment', 'static', 'json'],
-  typedFlags: ['from', 'into', 'environment', 'static'],
+  flags: ['from', 'into', 'environment', 'static', 'own-host', 'json'],
+  typedFlags: ['from', 'into', 'environment', 'static', 'own-host'],
   examples: [
     ['vajra import artillery.yml --environment staging --into shop.yaml', 'with one of its environments'],
     ['vajra import shop.postman_collection.json staging.postman_environment.json', 'prints the suite'],
     ['vajra import checkout.har --static group', 'with pictures, styles and scripts'],
+    ['vajra import checkout.har --own-host api.shop-backend.example', 'with an API on another domain'],
     ['pbpaste | vajra import - --from curl', 'what a browser has copied'],
   ],
   async run({ positionals: [path = '-', ...others], settings }, context) {
-    const [{ importSuite }, { foreignOf, readForeign, surroundingsOf }, { importedText }] = await Promise.all([
-      import('../../../reading/importing/import-suite.ts'),
-      import('../../suites/importing/foreign-files.ts'),
-      import('../../suites/importing/told.ts'),
-    ])
-    const { from: format, into, environment, json } = settings
-    const file = path === '-' ? foreignOf('', await context.readStdin()) : readForeign(path)
-    const given = { format, environment, others: others.map(readForeign), staticFiles: settings.static ?? 'leave' }
-    const imported = importSuite(file, { ...given, ...surroundingsOf(file, dirname(into ?? '')) })
+    const [{ importSuite }, { foreignOf, namedFiles, readForeign, surroundingsOf }, { importedText, variablesText }] =
+      await Promise.all([
+        import('../../../reading/importing/import-suite.ts'),
+        import('../../suites/importing/foreign-files.ts'),
+        import('../../suites/importing/told.ts'),
+      ])
+    const { from: format, into, json } = settings
+    const first = path === '-' ? foreignOf('', await context.readStdin()) : readForeign(path)
+    const { file, ...named } = namedFiles(first, others, settings.environment)
+    const given = { format, ...named, staticFiles: settings.static ?? 'leave' }
+    const imported = importSuite(file, {
+      ...given,
+      ownHosts: settings['own-host'],
+      ...surroundingsOf(file, dirname(into ?? '')),
+    })
     const written = write(imported, into)
     if (json) context.stdout.write(jsonText(documentOf(imported, written)))
     else {
       if (into === undefined) context.stdout.write(imported.text)
-      context.stderr.write(importedText(imported))
+      context.stderr.write(importedText(imported) + variablesText(imported))
       if (written.length > 0) context.stderr.write(`Written: ${written.join(', ')}\n`)
     }
     const { problems } = imported
@@ -46,7 +53,7 @@ export const importCommand = defineCommand({
 })
 
 function documentOf(
-  { format, text, whole, changed, leftOut, comments, credentials, problems }: Imported,
+  { format, text, whole, changed, leftOut, comments, credentials, variables, problems }: Imported,
   written: readonly string[],
 ) {
   return {
@@ -58,6 +65,7 @@ function documentOf(
     leftOut,
     comments,
     credentials: [...credentials.keys()],
+    variables,
     problems,
   }
 }

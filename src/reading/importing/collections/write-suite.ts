@@ -19,9 +19,13 @@ export function writeSuite(collection: Collection, context: ImportContext): Draf
   const steps = journey.steps(collection, 0)
   if (steps.length === 0) {
     const [first] = remarks.leftOuts
-    const hint = first === undefined ? 'export a collection that has some' : `the first that is left out: ${first.text}`
-    throw refusal(first?.place ?? '', 'the collection has no request that can be carried over', hint)
+    const hint =
+      first === undefined
+        ? 'export a collection that has some'
+        : `the first that is left out is ${first.place}: ${first.text}`
+    throw refusal('the collection has no request that can be carried over', hint)
   }
+  journey.settleCredentials()
   // Runners go on after a request that has failed.
   for (const step of steps) step.continueOnError = true
   const { variables, env, references } = journey.values.declared()
@@ -31,7 +35,7 @@ export function writeSuite(collection: Collection, context: ImportContext): Draf
     ...(journey.target !== undefined && { target: journey.target }),
     ...(env.length > 0 && { env }),
     ...(Object.keys(variables).length > 0 && { variables }),
-    scenarios: [{ name, load: firstLoad(remarks), steps }],
+    scenarios: [{ name, load: firstLoad(remarks), ...(!journey.hasJar && { cookies: false }), steps }],
   }
   if (env.length > 0)
     remarks.comment(suite, 'secrets, and what the files have no value for: set them where the nodes run', 'env')
@@ -47,13 +51,18 @@ function requestsOf(folder: Folder): Request[] {
 class Journey {
   readonly values: Values
   readonly files = new Map<string, string>()
+  /** Cookies are kept for all requests or for none: for none, where no request sends what another has kept. */
+  readonly hasJar: boolean
   readonly #context: ImportContext
+  readonly #pieces: Collection['pieces']
   readonly #byId: ReadonlyMap<string, Request>
   /** Undefined for one that is begun, or left out. */
   readonly #steps = new Map<Request, Written | undefined>()
   readonly #scripts = new Map<Script, readonly Said[]>()
   /** A folder's script goes with each of its requests, and is one part all the same. */
   readonly #counted = new Set<Said>()
+  /** What requests send as credentials, of the values of answers. */
+  readonly #credentials = new Set<string>()
   #written = 0
   /** The first address that only the environment knows. */
   target: string | undefined
@@ -61,7 +70,10 @@ class Journey {
   constructor(collection: Collection, context: ImportContext) {
     this.values = new Values(collection.pieces)
     this.#context = context
-    this.#byId = new Map(requestsOf(collection).map((request) => [request.id, request]))
+    this.#pieces = collection.pieces
+    const requests = requestsOf(collection)
+    this.hasJar = requests.some(({ cookies }) => cookies.sends) && requests.some(({ cookies }) => cookies.keeps)
+    this.#byId = new Map(requests.map((request) => [request.id, request]))
   }
 
   steps(folder: Folder, depth: number): Written[] {
@@ -77,6 +89,13 @@ class Journey {
     return list
   }
 
+  /** A credential has no default: where it was set under a condition, an answer without it fails. */
+  settleCredentials(): void {
+    for (const extract of [...this.#steps.values()].map((step) => step?.extract as Written | undefined)) {
+      for (const name of this.#credentials) if (isMap(extract?.[name])) extract[name] = extract[name].from
+    }
+  }
+
   /** A request whose answer this one needs is put before it. */
   #add(request: Request, list: Written[], isNeeded = false): void {
     if (this.#steps.has(request)) return
@@ -90,6 +109,7 @@ class Journey {
     const scope: Scope = {
       variables: request.variables,
       differences: new Set(request.differences),
+      credentials: new Set(),
       answer: ({ request: id, from, name }) => {
         const source = this.#byId.get(id)
         if (source !== undefined) this.#add(source, list, true)
@@ -101,6 +121,9 @@ class Journey {
         return own
       },
     }
+    if (this.hasJar && !request.cookies.sends) scope.differences.add('it sent no cookies, and here it does')
+    if (this.hasJar && !request.cookies.keeps)
+      scope.differences.add('the cookies of its answer were not kept, and here they are')
     const step: Written = { name: request.name || undefined }
     this.#follow(request, 'before', step, scope)
     const http = writeRequest(request, { values: this.values, scope, context: this.#context, files: this.files })
@@ -110,6 +133,7 @@ class Journey {
       return
     }
     step.http = http
+    for (const name of scope.credentials) this.#credentials.add(name)
     this.target ??= /^\{\{env\.\w+\}\}/.exec(String(http.url))?.[0]
     this.#follow(request, 'after', step, scope)
     if (isNeeded) remarks.comment(step, 'moved here: a later step needs its answer')
@@ -123,7 +147,13 @@ class Journey {
     for (const script of request.scripts.filter((one) => one.when === when)) {
       const all = this.#scripts.get(script) ?? readScript(script)
       this.#scripts.set(script, all)
-      for (const said of all) this.#count(said, this.#take(said, step, scope), script, step)
+      // A folder's script that takes a token where an answer has one is not for the requests that send it.
+      const isForOthers = (said: Said) =>
+        script.place !== request.place &&
+        said.kind === 'extract' &&
+        said.differs !== undefined &&
+        scope.credentials.has(this.values.extraction(said.name))
+      for (const said of all) if (!isForOthers(said)) this.#count(said, this.#take(said, step, scope), script, step)
     }
   }
 
@@ -134,10 +164,18 @@ class Journey {
       for (const name of said.sets) values.set(name, null)
       return said.what
     }
-    if (said.kind === 'set') values.set(said.name, values.join(said.pieces, scope))
-    else if (said.kind === 'extract') {
+    if (said.kind === 'set') {
+      // Clients fill in the variables that a value names.
+      const pieces = said.pieces.flatMap((piece) => (typeof piece === 'string' ? this.#pieces(piece) : piece))
+      values.set(said.name, values.join(pieces, scope))
+    } else if (said.kind === 'extract') {
       if (Object.keys(step.extract ?? {}).length >= LIMITS.extractions) return 'a value more than a step may extract'
       const own = values.extraction(said.name)
+      if (values.wanted.delete(said.name))
+        this.#context.remarks.comment(
+          step,
+          `requests before this need ${said.name}, which this gives: move it before them, and write {{${own}}} there`,
+        )
       const from = said.differs === undefined ? said.from : { from: said.from, default: '' }
       step.extract = { ...(step.extract as Written), [own]: from }
       values.set(said.name, values.join([said.prefix], scope) + mark(own))
