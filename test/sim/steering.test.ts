@@ -12,7 +12,7 @@ function steered(kind: 'find' | 'hold', seed: number): Scene {
     startMs: 0,
     durationMs: LOAD.durationMs,
     unit: 'rate',
-    steered: { kind, most: MOST },
+    steered: { kind, from: LOAD.rate, most: MOST },
   }
   scene.world.submit(scene.world.nodes[0]!, RUN_ID, LOAD, { scenarios: [scenario] })
   scene.expect(() => scene.isRunning(), 5000, 'the run starts')

@@ -4,7 +4,13 @@ import { GENERATOR_SIGNS, LIMIT_OUTCOMES } from '../../metrics/documents/steerin
 import { count, flag, list, number, object, orNull, runTime, type Schema, text } from './parts/schema-parts.ts'
 
 const rate: Schema = { ...number, description: 'arrivals per second' }
-const condition = { text, metric: text, expression: text, unit: text }
+const condition = {
+  text,
+  metric: text,
+  expression: text,
+  unit: text,
+  implied: { ...flag, description: 'nobody has written it' },
+}
 
 const trial: Schema = object(
   {
@@ -26,13 +32,13 @@ export const Limit: Schema = object({
   by: orNull({ type: 'string', enum: ['target', 'generator'] }),
   outcome: { type: 'string', enum: LIMIT_OUTCOMES },
   scenario: text,
-  conditions: list(object(condition, ['unit'])),
+  conditions: list(object(condition, ['unit', 'implied'])),
   trials: list(trial),
 })
 
 export const Hold: Schema = object({
   scenario: text,
-  conditions: list(object({ ...condition, observed: orNull(number) }, ['unit'])),
+  conditions: list(object({ ...condition, observed: orNull(number) }, ['unit', 'implied'])),
   reachedAt: orNull(runTime),
   rate: orNull(object({ mean: rate, min: rate, max: rate, last: rate })),
   seconds: object({ below: count, at: count, above: count }),

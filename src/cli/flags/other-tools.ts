@@ -132,9 +132,19 @@ const IN_SUITE: Readonly<Record<string, string>> = {
   'think-time': '`load: { users: 50, duration: 30s, thinkTime: 1s }`',
 }
 
+/** What people say to `vajra limit`. */
+const OF_SEARCH: readonly (readonly [RegExp, string])[] = [
+  [/^(d|duration)$/, '--within for how long the search may take, --for for how long a rate must hold'],
+  [/^(r|rate|start|start-rate|min)$/, '--from for the first rate'],
+  [/^(max|max-rate|to)$/, '--most for the highest rate'],
+  [/^thresholds?$/, '--until for what a rate must keep'],
+]
+
 /** What to use in place of a flag that there is not; undefined where no other tool has it, or this command no such flag. */
 export function oursFor(rawName: string, allowed: Known): string | undefined {
   const word = rawName.replace(/^--?/, '')
+  const ofSearch = allowed.has('until') && OF_SEARCH.find(([pattern]) => pattern.test(word))
+  if (ofSearch) return ofSearch[1]
   // Commands that take a suite take values for it, and not what it has itself.
   if (allowed.has('env') && !allowed.has('requests') && Object.hasOwn(IN_SUITE, word))
     return `the suite says it: ${IN_SUITE[word]}`

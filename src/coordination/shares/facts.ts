@@ -20,8 +20,8 @@ export interface ScenarioFacts {
   readonly durationMs: number
   /** What its load is counted in: arrivals per second, or users. */
   readonly unit: 'rate' | 'users'
-  /** Its rate follows what is measured, up to this one. Left out where it does not. */
-  readonly steered?: Pick<Steering, 'kind' | 'most'>
+  /** Its rate follows what is measured, from the one rate up to the other. Left out where it does not. */
+  readonly steered?: Pick<Steering, 'kind' | 'from' | 'most'>
 }
 
 export interface DivisionFacts extends Division {
@@ -75,7 +75,7 @@ export function factsOf(suite: Suite): RunFacts {
     teardownMs: suite.teardown?.timeoutMs ?? null,
     scenarios: suite.scenarios.map(({ name, startMs, durationMs, load }) => {
       const steering = steeringOf(load)
-      const steered = steering && { steered: { kind: steering.kind, most: steering.most } }
+      const steered = steering && { steered: { kind: steering.kind, from: steering.from, most: steering.most } }
       return { name, startMs, durationMs, unit: load.model === 'open' ? 'rate' : 'users', ...steered }
     }),
     ...userRows(suite),

@@ -1,6 +1,5 @@
 /** How a scenario's load changes while the run goes on. A change is announced first, and then confirmed. */
 
-import type { RunMs } from '../../base/clock.ts'
 import { mostRevisions, type ScenarioFacts } from './facts.ts'
 import { elapsedOf, event, isGone, isKnown, isSettled, withEvents } from './plan-facts.ts'
 import type { Draft, PlanInput } from './plan-input.ts'
@@ -44,7 +43,7 @@ function goOn(table: Draft, pending: TableRevision, input: PlanInput): Draft | n
   if (aheadMs > 0 && isKnownToAll(table, input)) {
     const facts = input.facts.scenarios[pending.scenario]!
     // The hundreds of changes with which a value is held would push all else out of the events.
-    const told = facts.steered?.kind === 'hold' ? [] : [event(pending.at, 'scaled', sentenceOf(pending, facts))]
+    const told = facts.steered?.kind === 'hold' ? [] : [event(pending.at, 'scaled', sentenceOf(pending, others, facts))]
     const events = withEvents(table.events, told)
     return { ...table, revisions: inOrder([...others, { ...pending, confirmed: true }]), events }
   }
@@ -84,7 +83,13 @@ function isKnownToAll(table: Draft, input: PlanInput): boolean {
   return bound && isKnown(table, input)
 }
 
-function sentenceOf({ at, value }: { readonly at: RunMs; readonly value: number }, facts: ScenarioFacts): string {
+function sentenceOf(
+  { at, value, scenario }: TableRevision,
+  others: readonly TableRevision[],
+  facts: ScenarioFacts,
+): string {
   const load = facts.unit === 'rate' ? `${value}/s` : `${value} ${value === 1 ? 'user' : 'users'}`
-  return `${facts.name}: ${load} from ${at / 1000} s on`
+  const before = others.findLast((one) => one.scenario === scenario)?.value ?? facts.steered?.from
+  const way = facts.steered === undefined ? '' : `the search goes ${value > before! ? 'up' : 'back'} to `
+  return `${facts.name}: ${way}${load} from ${at / 1000} s on`
 }

@@ -11,6 +11,8 @@ export interface SteeringCondition {
   readonly expression: string
   /** Of a metric that the suite measures, and that has one. */
   readonly unit?: MeasureUnit
+  /** Nobody has written it: it bounds failures where nothing else does. */
+  readonly implied?: true
 }
 
 /** What must hold whatever the suite says: answers keep up with requests, and the nodes send the rate. */
@@ -80,7 +82,7 @@ export interface HoldReport {
   readonly scenario: string
   /** Each with its figure over all seconds from `reachedAt` on, or over all where that is null. */
   readonly conditions: readonly (SteeringCondition & { readonly observed: number | null })[]
-  /** When a figure was at its value, or beyond it, for the first time; null where none ever was. */
+  /** When a figure was first at its value, or back from beyond it; null where none ever was. */
   readonly reachedAt: RunMs | null
   /** Of the same seconds; null for none. */
   readonly rate: { readonly mean: number; readonly min: number; readonly max: number; readonly last: number } | null

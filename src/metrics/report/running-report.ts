@@ -76,7 +76,7 @@ export class RunningReport {
       lostAt === null && lastOf(sequences) < lastSequence ? lastOf(sequences) : [],
     )
     this.#closeBefore(Math.min(newest, ...told) + 1)
-    const head = { ...reportHead(this.#parts), ...this.#helm?.report() }
+    const head = { ...reportHead(this.#parts), ...this.#helm?.report(this.#parts.header.events) }
     // How many there will be is known when the nodes have had their last word.
     return { ...head, coverage: { ...head.coverage, windowsExpected: head.coverage.windowsReceived } }
   }

@@ -5,6 +5,7 @@
 
 import { type RunMs, WINDOW_MS } from '../../base/clock.ts'
 import type { Suite } from '../../suite/contents/spec.ts'
+import type { RunEvent } from '../documents/report-document.ts'
 import type { LoadRevision } from '../documents/run-course.ts'
 import type { SteeringCondition, SteeringReport } from '../documents/steering-document.ts'
 import { BUSY_THOUSANDTHS } from '../tallies/generator-tally.ts'
@@ -15,10 +16,12 @@ import { Search } from './finding/search.ts'
 import { Holder } from './holding/holder.ts'
 import type { Pilot } from './judging/pilot.ts'
 import { type SteeredSecond, SteeredSeconds } from './judging/seconds.ts'
-import { readConditions, type Steered, steeredIn } from './written/conditions.ts'
+import { conditionsOf, type Steered, steeredIn } from './written/conditions.ts'
 
 /** Least time from a change of the rate to the first second that is judged by it, in milliseconds. */
 const SETTLE_MS = 300
+
+export const SEARCHED = 'the search has ended'
 
 /** What the coordinator is to do. */
 export type Order =
@@ -38,6 +41,8 @@ export class Helm implements SecondTaker {
   readonly #seconds: SteeredSeconds
   readonly #arrivals: PlannedArrivals
   readonly #pilot: Pilot
+  /** Whether the run is over when this scenario is. */
+  readonly #endsRun: boolean
   #revisions: readonly LoadRevision[] = []
   /** How many of them the seconds so far have reached. */
   #reached = 0
@@ -48,10 +53,14 @@ export class Helm implements SecondTaker {
   constructor(suite: Suite, steered: Steered, seed: number, revisions: readonly LoadRevision[]) {
     const { steering, scenario } = steered
     this.#steered = steered
-    this.#conditions = readConditions(steering).flatMap((one) => ('error' in one ? [] : [one]))
+    this.#endsRun = steering.kind === 'find' || suite.scenarios.length === 1
+    this.#conditions = conditionsOf(steering)
     this.#seconds = new SteeredSeconds(suite, steered, this.#conditions)
     this.#arrivals = new PlannedArrivals(suite, seed)
-    this.#pilot = steering.kind === 'find' ? new Search(steering, this.#conditions) : new Holder(steering, scenario)
+    this.#pilot =
+      steering.kind === 'find'
+        ? new Search(steering, this.#conditions)
+        : new Holder(steering, scenario, this.#conditions.length)
     this.#since = scenario.startMs + Math.max(0, scenario.load.warmupMs - SETTLE_MS)
     this.revise(revisions)
   }
@@ -93,15 +102,16 @@ export class Helm implements SecondTaker {
     const { index: scenario, steering } = this.#steered
     const rate = this.#pilot.wanted
     if (this.#reached < this.#revisions.length) return null
-    if (rate === null) return { kind: 'end', reason: 'the search has ended' }
-    if (this.#isOutOfRows)
-      return steering.kind === 'find' ? { kind: 'end', reason: 'the search has no rows of data left' } : null
+    if (rate === null) return { kind: 'end', reason: SEARCHED }
+    if (this.#isOutOfRows) return this.#endsRun ? { kind: 'end', reason: 'no rows of data are left' } : null
     if (rate === (this.#revisions.at(-1)?.value ?? steering.from)) return null
     return { kind: 'change', scenario, number: this.#reached + 1, rate }
   }
 
-  report(): SteeringReport {
-    return this.#pilot.report(this.#steered.scenario.name, this.#conditions)
+  /** @param events of the run */
+  report(events: readonly RunEvent[]): SteeringReport {
+    const isEnded = events.some(({ kind, message }) => kind === 'run-stopping' && message === SEARCHED)
+    return this.#pilot.report(this.#steered.scenario.name, this.#conditions, isEnded)
   }
 }
 

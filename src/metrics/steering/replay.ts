@@ -42,6 +42,6 @@ export class Replay {
   /** Of what was added. Call it once, last. */
   report(): SteeringReport {
     while (this.#told.size > 0) this.#close()
-    return this.#helm.report()
+    return this.#helm.report(this.#header.events)
   }
 }

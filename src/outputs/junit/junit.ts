@@ -9,6 +9,7 @@ import type { Report, ThresholdResult } from '../../metrics/documents/report-doc
 import { formatCount } from '../../suite/notation/format.ts'
 import { explainFailure } from '../../tasks/built-in/explain.ts'
 import { limitTrouble } from '../terminal/steering/limit-words.ts'
+import { toldSteering } from '../terminal/steering/told.ts'
 import { codeFailures, codeNotes } from '../terminal/summary/code-notes.ts'
 import { saturationText } from '../terminal/summary/generator.ts'
 import { observedText, stoppedText } from '../terminal/summary/thresholds.ts'
@@ -44,7 +45,9 @@ export function renderJunit(report: Report): string {
 /** What no test case fails for, but whoever reads the figures must know. */
 function warnings(report: Report): string[] {
   const { generatorSaturated = [] } = report
+  const steering = toldSteering(report, true)
   const lines = [
+    ...(steering ? [steering.sentence, ...steering.notes] : []),
     ...generatorSaturated.map((one) => `generator saturated: ${saturationText(one)}. To do: ${one.hint}.`),
     ...codeNotes(report),
     ...codeFailures(report),

@@ -96,12 +96,20 @@ function problemBrief(report: ReportHead): string {
   return report.setup?.ok === false ? 'the setup failed' : 'the teardown failed'
 }
 
+const OF_ALL_RATES = 'totals and steps are of all rates together, overloads included'
+
 /** What the run was for, where its load is steered. */
 function steeringOf(report: ReportHead, final: boolean): Finding[] {
   const told = toldSteering(report, final)
   if (told === undefined) return []
   const { colour, sentence, notes } = told
-  return [{ colour, brief: sentence.split(';')[0]!, texts: [sentence, ...notes].map(capital) }]
+  return [
+    {
+      colour,
+      brief: sentence.split(';')[0]!,
+      texts: [sentence, ...notes, ...(report.limit ? [OF_ALL_RATES] : [])].map(capital),
+    },
+  ]
 }
 
 function thresholdsOf({ thresholds, limit, hold }: ReportHead, final: boolean): Finding[] {
@@ -178,8 +186,8 @@ function doubtsOf(report: ReportHead, final: boolean): Finding[] {
     finding('red', 'they do not add up', isOff && 'What was sent, dropped and unaccounted for is not what was planned'),
     { colour: 'amber', brief: isLost ? 'a node was lost' : 'measurements are missing', texts: missing },
     finding('amber', 'the report is incomplete', isCut && missing.length === 0 && 'The report is incomplete'),
-    saturationOf(report),
-    finding('amber', 'arrivals were dropped', dropped > 0 && load),
+    // A search tells of each rate whether the nodes kept up with it.
+    ...(report.limit ? [] : [saturationOf(report), finding('amber', 'arrivals were dropped', dropped > 0 && load)]),
     { colour: 'amber', brief: 'users were kept waiting', texts: stallsOf(report) },
     { colour: 'amber', brief: 'iterations were left undone', texts: toldIn(report, 'iterations-left') },
     { colour: 'amber', brief: 'code has mixed up names or units', texts: codeNotes({ ...report, events: [] }) },

@@ -65,6 +65,7 @@ export function RunView(props: RunViewProps) {
       <div class="run-about">{props.about?.(overview)}</div>
       <Failure error={error} />
       {controls && <LoadControls loads={overview.loads} change={(load, value) => controls.change(load, value)} />}
+      <Trials overview={overview} />
       <Selected {...props} overview={overview} failing={error !== undefined} />
     </div>
   )
@@ -116,7 +117,6 @@ function Selected(props: RunViewProps & { overview: OverviewDocument; failing: b
             <StepsTable span={figures.span} scope={selection} onScope={selectScope} />
             <Iterations report={overview.report} />
           </TimeCharts>
-          <Trials overview={overview} />
           {liveNodes && !overview.final ? (
             liveNodes(figures.span, overview)
           ) : (

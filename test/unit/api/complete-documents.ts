@@ -165,7 +165,13 @@ const TRACED = {
   sampled: true,
 } as const
 
-const CONDITION = { text: 'p(95)<200ms', metric: 'duration', expression: 'p(95)<200ms', unit: 'ms' } as const
+const CONDITION = {
+  text: 'p(95)<200ms',
+  metric: 'duration',
+  expression: 'p(95)<200ms',
+  unit: 'ms',
+  implied: true,
+} as const
 
 const REPORT: Complete<Report> = {
   tags: { version: '1.4.2' },

@@ -19,6 +19,10 @@ export interface Play {
   readonly target: Answering
   /** The coordinator, which fires half, is killed in this second: its share is not fired for two, and nobody decides. */
   readonly killedAt?: number
+  /** Seconds of one node that come too late for the coordinator. */
+  readonly late?: readonly number[]
+  /** Arrivals are dropped while so many are in flight. */
+  readonly inFlight?: number
   /** What the nodes do to a rate: the part that they send, how late, and how busy they are. */
   readonly nodes?: (rate: number) => { readonly part?: number; readonly lateMs?: number; readonly busy?: number }
 }
@@ -72,7 +76,9 @@ class Firing {
   }
 }
 
-export function play({ load, target, killedAt = Number.POSITIVE_INFINITY, nodes = () => ({}) }: Play): Played {
+export function play(given: Play): Played {
+  const { load, target, killedAt = Infinity, late = [], inFlight = Infinity, nodes } = given
+  let ends: number[] = []
   const suite = suiteWith(load)
   const open = suite.scenarios[0]!.load as OpenLoad
   const revisions: LoadRevision[] = []
@@ -88,16 +94,18 @@ export function play({ load, target, killedAt = Number.POSITIVE_INFINITY, nodes 
       part = 1,
       lateMs = 0.2,
       busy = 100,
-    } = nodes(revisions.findLast(({ at }) => at < sequence * 1000)?.value ?? 0)
+    } = nodes?.(revisions.findLast(({ at }) => at < sequence * 1000)?.value ?? 0) ?? {}
     const told = { a: { sent: 0, dropped: 0 }, b: { sent: 0, dropped: 0 } }
     const cursor = plan.cursor([{ slot: 0, from: 0 }], sequence * 1000)
     for (let count = 0; cursor.next() && cursor.at < (sequence + 1) * 1000; count++) {
       const name = count % 2 === 1 || sequence >= killedAt + TAKE_OVER_SECONDS ? 'b' : 'a'
       if (name === 'a' && sequence >= killedAt) continue
-      const isSent = Math.floor((count + 1) * part) > Math.floor(count * part)
+      if (inFlight < Infinity) ends = ends.filter((at) => at > cursor.at)
+      const isSent = ends.length < inFlight && Math.floor((count + 1) * part) > Math.floor(count * part)
       told[name][isSent ? 'sent' : 'dropped']++
       if (!isSent) continue
       const { afterMs, ok } = target(cursor.at)
+      if (inFlight < Infinity) ends.push(cursor.at + afterMs)
       firing[name].end(cursor.at + afterMs + lateMs, afterMs + lateMs, ok)
     }
     const alive = sequence < killedAt ? (['a', 'b'] as const) : (['b'] as const)
@@ -108,8 +116,9 @@ export function play({ load, target, killedAt = Number.POSITIVE_INFINITY, nodes 
     if (sequence === killedAt) continue
     const isNew = sequence === killedAt + 1
     if (isNew) watch = new RunWatch(suite, 0, [...revisions])
-    for (const one of isNew ? batches : own) watch.add(one.bootId, one)
-    watch.expect(tellers(...alive), [...revisions])
+    const isLate = late.includes(sequence)
+    for (const one of isNew ? batches : own.slice(isLate ? 1 : 0)) watch.add(one.bootId, one)
+    watch.expect(isLate ? tellers('b') : tellers(...alive), [...revisions])
     const { order } = watch
     if (order?.kind !== 'change') continue
     assert.equal(order.number, revisions.length + 1)
@@ -122,7 +131,10 @@ export function play({ load, target, killedAt = Number.POSITIVE_INFINITY, nodes 
     participant('a', { lastSequence: sequence - 1, ...lost }),
     participant('b', { lastSequence: sequence - 1 }),
   ]
-  const about = header(participants, { revisions, durationMs: sequence * 1000 })
+  const { order } = watch
+  const events =
+    order?.kind === 'end' ? [{ at: sequence * 1000, kind: 'run-stopping' as const, message: order.reason }] : []
+  const about = header(participants, { revisions, events, durationMs: sequence * 1000 })
   const reportOf: Played['reportOf'] = (order) => buildReport(about, suite, 0, order([...batches]))
   return { report: reportOf((all) => all), revisions, reportOf }
 }

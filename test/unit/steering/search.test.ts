@@ -68,6 +68,31 @@ describe('the search for a limit', function () {
     assertNear(search(targetOf('queue', 60), { from: '500/s' }).limit.holds?.rate, 60)
   })
 
+  it('waits for a circuit breaker that the first rate has opened', () => {
+    const cliff = targetOf('cliff', 130)
+    let openTo = 0
+    const breaker: Answering = (now) => {
+      if (cliff(now).afterMs > 100 && now > openTo) openTo = now + 15_000
+      return { afterMs: 5, ok: now > openTo }
+    }
+    assertNear(search(breaker, { from: '200/s' }).limit.holds?.rate, 130)
+  })
+
+  it('finds the limit of a target that gets less done under overload', () => {
+    const [cliff, limiter] = [targetOf('cliff', 215), targetOf('limiter', 75)]
+    const collapsing: Answering = (now) => ({ ...limiter(now), ...(cliff(now).afterMs < 100 && { ok: true }) })
+    const { limit, report } = search(collapsing, { from: '25/s' })
+    assertNear(limit.holds?.rate, 215)
+    assert.ok(limit.outcome === 'found' && report.durationMs < 180_000, JSON.stringify(limit))
+  })
+
+  it('comes to an end in the report too, where the coordinator has lacked windows', () => {
+    for (let second = 2; second < 110; second += 4) {
+      const { limit } = search(targetOf('limiter', 115), { from: '25/s' }, { late: [second, second + 1] })
+      assert.equal(limit.outcome, 'found', `second ${second}: ${JSON.stringify(limit)}`)
+    }
+  })
+
   it('sees a queue grow before anything fails', () => {
     const { limit } = search(targetOf('queue', 200), { until: 'failed<1%' })
     assertNear(limit.holds?.rate, 200)
@@ -78,6 +103,11 @@ describe('the search for a limit', function () {
     const [random, limiter] = [seededRandom(1), targetOf('limiter', 100)]
     const slow: Answering = (now) => ({ ...limiter(now), afterMs: 1000 + 3000 * random() })
     assertNear(search(slow, { until: 'failed<1%' }).limit.holds?.rate, 100)
+  })
+
+  it('takes no refusal for a quick answer, where only latencies are asked for', () => {
+    const { limit } = search(targetOf('limiter', 100), { until: 'p(95)<200ms' })
+    assert.ok(limit.holds!.rate < 110 && limit.broke?.threshold === 'failed<5%', JSON.stringify(limit))
   })
 
   it('ends at the most that it may try', () => {
@@ -119,6 +149,12 @@ describe('the search for a limit', function () {
         assert.match(limitSentence(limit), /at least; .*the nodes were the limit, not the target/)
       })
     }
+
+    it('by arrivals that are dropped in waves, for lack of room in flight', () => {
+      const { limit } = search(() => ({ afterMs: 4000, ok: true }), { until: 'failed<1%' }, { inFlight: 400 })
+      assertNear(limit.holds?.rate, 100)
+      assert.equal(limit.by, 'generator')
+    })
 
     it('and blames none that is a little late, or only beyond the limit', () => {
       const late = search(targetOf('cliff', 150), {}, { nodes: () => ({ lateMs: 15 }) }).limit

@@ -128,6 +128,16 @@ describe('the suite of vajra limit', () => {
     assert.equal(search([STEADY], { most: '20', until: ['avg<1s'] }).document.scenarios[0].load.find.from, '20/s')
   })
 
+  it('lets a constant load beside it last as long', () => {
+    const { document } = search([STEADY, STEADY], { until: ['avg<1s'], scenario: 's0', within: '5m' })
+    assert.deepEqual(document.scenarios[1].load, { rate: '50/s', duration: '300000ms' })
+  })
+
+  it('keeps the bounds of a value that was to be held', () => {
+    const { document } = search([{ hold: { avg: '1s', from: '5/s', most: '9/s' } }], { until: ['avg<1s'] })
+    assert.deepEqual(document.scenarios[0].load, { find: { from: '5/s', most: '9/s', until: ['avg<1s'] } })
+  })
+
   it('tells what is wrong as of the flag', () => {
     const refused = (loads: readonly object[], settings: Partial<SearchSettings>, expected: RegExp) =>
       assert.throws(

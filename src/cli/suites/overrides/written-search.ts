@@ -6,6 +6,7 @@ import { readCondition } from '../../../metrics/steering/written/conditions.ts'
 import { readDocument } from '../../../reading/suites/document.ts'
 import { laidOutAs } from '../../../reading/suites/laid-out.ts'
 import { withPlaces } from '../../../reading/suites/places.ts'
+import { lengthOf } from '../../../suite/load/written/load-rules.ts'
 import { isMap, listOf, mapOf, type RawMap, rawRate } from '../../../suite/notation/raw.ts'
 import { show } from '../../../suite/notation/show.ts'
 import { optionError } from '../../flags/settings.ts'
@@ -28,7 +29,8 @@ export function writeSearch(source: SuiteSource, settings: SearchSettings, isOwn
   const index = scenarioOf(scenarios, settings.scenario)
   const { pacing: _, load: written, ...scenario } = scenarios[index]!
   const load = mapOf(written)
-  const own = mapOf(load.find)
+  const { from, least, most: ceiling } = mapOf(load.hold)
+  const own: RawMap = { from, least, most: ceiling, ...mapOf(load.find) }
   const { until, notices } = conditionsOf(settings.until.length > 0 ? settings.until : own.until, mapOf(thresholds))
   const most = settings.most === undefined ? own.most : withUnit(settings.most)
   const usual = own.from ?? (isOwn && settings.from === undefined ? load.rate : undefined)
@@ -45,14 +47,24 @@ export function writeSearch(source: SuiteSource, settings: SearchSettings, isOwn
     arrivals: settings.arrivals ?? load.arrivals,
     maxInFlight: load.maxInFlight,
   }
-  const text = laidOutAs(
-    { ...document, scenarios: scenarios.with(index, { ...scenario, load: searching }) },
-    source.text,
-  )
+  const others = document.mode === 'sequential' ? scenarios : scenarios.map((one) => lasting(one, lengthOf(searching)))
+  const named = isOwn ? {} : { name: 'limit' }
+  const all = others.with(index, { ...scenario, ...named, load: searching })
+  const text = laidOutAs({ ...document, ...named, scenarios: all }, source.text)
   const changed: SuiteSource = { ...source, text, format: 'json' }
   const parsed = parsePresuming(changed)
   if (!parsed.ok) refuse(parsed.problems, `scenarios[${index}].load.`, settings, source)
   return { source: changed, notices }
+}
+
+/** A constant load beside the search goes on for as long as that may: its end would change the limit. */
+function lasting(scenario: RawMap, ms: number | undefined): RawMap {
+  const load = mapOf(scenario.load)
+  const isConstant =
+    (load.rate ?? load.users) !== undefined && (load.iterations ?? load.iterationsPerUser) === undefined
+  return isConstant && (lengthOf(load) ?? Infinity) < (ms ?? 0)
+    ? { ...scenario, load: { ...load, duration: `${ms}ms` } }
+    : scenario
 }
 
 function scenarioOf(scenarios: readonly RawMap[], name: string | undefined): number {

@@ -59,6 +59,7 @@ function endOf(
     const end = changes.length === 0 ? null : rowsEndMs(load, reviseProfile(profile, changes), iterations)
     return event(Math.min(durationMs, end ?? durationMs), `${name} has used ${rows}, and ends with them`)
   }
+  if (load.steering !== undefined) return null
   // Its end is that of its rows at the load as it was written: a change moves no end.
   if (planArrivals(load, 1, seed).count(0, profile.totalMs) <= iterations) return null
   const message = `${name} ends when ${rows} would have without the changes of its load: ${used} of them are used`

@@ -31,12 +31,18 @@ export function bracketOf(trials: readonly Trial[]): Bracket {
 /** Rates that differ by less are the same. */
 const SAME = 0.03
 
+/** So many times what it gets done, a target may bear for the time of a trial. */
+const BORNE = { climb: 1.5, probe: 1.5, proof: 1.1 } as const
+
 /** What the target got done under two overloads of different sizes, if that was the same. */
 function capacityOf(trials: readonly Trial[]): number | undefined {
   const overloads = trials.flatMap(({ rate, done }) => (done === null ? [] : [{ rate, done }]))
   const agrees = (one: (typeof overloads)[number]) =>
     overloads.some(({ rate, done }) => rate > (1 + 3 * SAME) * one.rate && Math.abs(done / one.done - 1) < SAME)
-  return overloads.find(agrees)?.done
+  const done = overloads.find(agrees)?.done ?? Number.POSITIVE_INFINITY
+  // One that collapses gets less done than it holds.
+  const isRefuted = trials.some(({ kind, broke, rate }) => broke === null && rate > BORNE[kind] * done)
+  return isRefuted || !Number.isFinite(done) ? undefined : done
 }
 
 function contradicts(one: Trial, other: Trial): boolean {
@@ -48,6 +54,13 @@ function contradicts(one: Trial, other: Trial): boolean {
 const MOST_TRIALS = 100
 
 export function nextAttempt(trials: readonly Trial[], finding: Finding): Attempt | LimitOutcome {
+  const next = attemptAfter(trials, finding)
+  // Nothing shorter would be believed there.
+  const isAbove = typeof next !== 'string' && next.rate > (capacityOf(trials) ?? next.rate)
+  return isAbove ? { ...next, kind: 'proof' } : next
+}
+
+function attemptAfter(trials: readonly Trial[], finding: Finding): Attempt | LimitOutcome {
   const { from, least, most } = finding
   const bracket = bracketOf(trials)
   const [[low], [high]] = [bracket.held, bracket.broke]
@@ -66,8 +79,19 @@ export function nextAttempt(trials: readonly Trial[], finding: Finding): Attempt
   }
   const closer = closeIn(trials, bracket, finding)
   if (closer !== null) return closer
+  const wider = beyondNoise(trials, bracket, finding)
+  if (wider !== null) return { rate: wider, kind: 'probe' }
   if (!isConfirmed(bracket, finding)) return { rate: high.rate, kind: 'proof' }
   return low.kind === 'proof' ? 'found' : { rate: low.rate, kind: 'proof' }
+}
+
+/** A rate that should break beyond noise, for the upper end of the range that is told; null where one has, or was tried. */
+function beyondNoise(trials: readonly Trial[], { broke }: Bracket, finding: Finding): number | null {
+  const high = broke[0]!.rate
+  const rate = allowedRate(high * stepOf(finding) ** 2, finding)
+  const isTold = broke.some((one) => one.sure && one.rate <= high * stepOf(finding) ** 5)
+  const isTried = trials.some((one) => one.rate >= rate && one.rate <= high * stepOf(finding) ** 5)
+  return isTold || isTried || rate <= high ? null : rate
 }
 
 /** A bad moment of the target does not come twice at the same rate, last for a whole proof, or just where it was due. */

@@ -7,7 +7,7 @@ import { ended, isDraining, type SteeredSecond } from '../judging/seconds.ts'
 import { Stretch } from '../judging/stretch.ts'
 import { bracketOf, nextAttempt } from './bracket.ts'
 import { limitReport } from './limit-report.ts'
-import { type Attempt, judge, type Trial } from './trial.ts'
+import { type Attempt, judge, type Trial, type TrialKind } from './trial.ts'
 
 /** A rest is at this part of the rate that held, for so many seconds at most. */
 const REST_PART = 0.25
@@ -16,6 +16,7 @@ const REST_SECONDS = 60
 export class Search implements Pilot {
   lagMs = 0
   readonly #finding: Finding
+  readonly #proofSeconds: number
   readonly #texts: readonly string[]
   readonly #stretch: Stretch
   readonly #trials: Trial[] = []
@@ -26,6 +27,7 @@ export class Search implements Pilot {
 
   constructor(finding: Finding, conditions: readonly SteeringCondition[]) {
     this.#finding = finding
+    this.#proofSeconds = Math.ceil(finding.forMs / 1000)
     this.#texts = conditions.map(({ text }) => text)
     this.#stretch = new Stretch(conditions.length)
     this.#rate = finding.from
@@ -37,18 +39,36 @@ export class Search implements Pilot {
   }
 
   changed(rate: number): void {
+    if (this.#isTrying) this.#conclude('probe')
     // The coordinator of that time had other windows, and came to another end: what it has fired is evidence all the same.
-    if (rate !== this.wanted) this.#next = { rate, kind: 'probe' }
+    if (rate !== this.wanted) this.#next = { rate, kind: 'proof' }
     this.#rate = rate
     this.#waited = 0
     this.#stretch.reset()
   }
 
-  take(second: SteeredSecond): void {
+  get #isTrying(): boolean {
     const next = this.#next
-    if (typeof next === 'string' || next.rate !== this.#rate) return
-    if (next.kind === 'rest') this.#rest(second)
-    else if (this.#stretch.seconds > 0 || this.#isSteady(second)) this.#try(second, next)
+    return typeof next !== 'string' && next.kind !== 'rest' && next.rate === this.#rate
+  }
+
+  take(second: SteeredSecond): void {
+    const [next, stretch] = [this.#next, this.#stretch]
+    if (typeof next === 'string') return
+    if (next.rate !== this.#rate) this.#linger(second)
+    else if (next.kind === 'rest') this.#rest(second)
+    else if (stretch.seconds > 0 || this.#isSteady(second)) {
+      stretch.add(second)
+      this.#conclude(next.kind)
+    }
+  }
+
+  /** A rate that has held goes on until the next takes effect. Where that takes as long as a proof, it is one. */
+  #linger(second: SteeredSecond): void {
+    const stretch = this.#stretch
+    if (stretch.seconds === 0) return
+    stretch.add(second)
+    if (stretch.seconds === this.#proofSeconds) this.#conclude('proof')
   }
 
   /** Not while an earlier rate is worked off, nor before it is known how long an iteration takes. */
@@ -58,33 +78,45 @@ export class Search implements Pilot {
     return !isEarly || this.#waited++ >= REST_SECONDS
   }
 
-  #try(second: SteeredSecond, { rate, kind }: Attempt): void {
+  /** Ends the trial of the present rate, if its seconds are enough for one of this kind. */
+  #conclude(kind: TrialKind): void {
     const stretch = this.#stretch
-    stretch.add(second)
-    const trial = judge(stretch, { rate, kind }, Math.ceil(this.#finding.forMs / 1000), this.#texts)
+    const trial =
+      stretch.seconds === 0 ? null : judge(stretch, { rate: this.#rate, kind }, this.#proofSeconds, this.#texts)
     if (trial === null) return
-    if (trial.broke === null) this.lagMs = stretch.lagMs
     this.#trials.push(trial)
-    stretch.reset()
     this.#next = nextAttempt(this.#trials, this.#finding)
+    if (trial.broke === null) this.lagMs = stretch.lagMs
+    if (trial.broke !== null || kind === 'proof') stretch.reset()
+    const rest = trial.broke === null || trial.isNear || typeof this.#next === 'string' ? null : this.#restingRate()
+    if (rest !== null) this.#next = { rate: allowedRate(rest, this.#finding), kind: 'rest' }
+  }
+
+  /** Null where a rest is of no use: nothing has held, and the target is not well at a rate that cannot have harmed it. */
+  #restingRate(): number | null {
     const [low] = bracketOf(this.#trials).held
-    if (trial.broke === null || trial.isNear || low === undefined || typeof this.#next === 'string') return
-    this.#next = { rate: allowedRate(REST_PART * low.rate, this.#finding), kind: 'rest' }
+    if (low !== undefined) return REST_PART * low.rate
+    const rate = REST_PART * REST_PART * this.#rate
+    return this.#trials.length === 1 && rate > this.#finding.least ? rate : null
   }
 
   /** Until the target is well again: what one rate has left behind must not break the next. */
   #rest(second: SteeredSecond): void {
     const stretch = this.#stretch
     stretch.add(second)
-    const isWell =
-      ended(second.requests) > 0 && stretch.growth === 0 && !stretch.gauges.some(({ isBroken }) => isBroken)
+    const isBroken = stretch.growth > 0 || stretch.gauges.some((gauge) => gauge.isBroken)
     stretch.reset()
-    if (isWell && !isDraining(second)) this.#next = nextAttempt(this.#trials, this.#finding)
-    else if (++this.#waited >= REST_SECONDS) this.#next = 'unrecovered'
+    const isWell = ended(second.requests) > 0 && !isBroken && !isDraining(second)
+    if (!isWell && ++this.#waited < REST_SECONDS) return
+    const hasHeld = this.#trials.some(({ broke }) => broke === null)
+    this.#next = isWell || !hasHeld ? nextAttempt(this.#trials, this.#finding) : 'unrecovered'
   }
 
-  report(scenario: string, conditions: readonly SteeringCondition[]): SteeringReport {
-    const outcome = typeof this.#next === 'string' ? this.#next : 'unfinished'
+  report(scenario: string, conditions: readonly SteeringCondition[], isEnded: boolean): SteeringReport {
+    const { held, broke } = bracketOf(this.#trials)
+    // A coordinator that lacked a window may have been content with less: the range is then wider.
+    const open = isEnded && held.length > 0 && broke.length > 0 ? 'found' : 'unfinished'
+    const outcome = typeof this.#next === 'string' ? this.#next : open
     const told = conditions.map((condition, at) => withUnit(condition, this.#stretch.gauges[at]!))
     return { limit: limitReport(this.#trials, { outcome, scenario, conditions: told }) }
   }

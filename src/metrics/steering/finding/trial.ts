@@ -74,15 +74,17 @@ function outcomeOf(stretch: Stretch, kind: TrialKind, longest: number): Outcome 
   if (clearly !== undefined) return { broken: clearly, sure: true }
   if (stretch.isFallingBehind && (isOver || stretch.growth > STEEP))
     return { broken: broken[0] ?? 'behind', sure: true }
-  if (stretch.isClearlyShort) return { broken: broken[0] ?? 'short', sure: true }
+  if (stretch.isClearlyShort || (isOver && stretch.isShortAgain)) return { broken: broken[0] ?? 'short', sure: true }
   // At the low rates of the way up, two failures by chance are more than 1 %.
   const counted = broken.filter(({ excess }) => kind !== 'climb' || excess.isBeyondChance)
   const lasting = counted.find(({ excess }) => isOver || excess.inARow >= BAD_IN_A_ROW)
   if (lasting !== undefined) return { broken: lasting, sure: false }
   const isCalm = stretch.growth === 0 && !stretch.isShort
-  const held = { broken: null, sure: isCalm && seconds >= FEWEST_SECONDS && gauges.every(({ isClear }) => isClear) }
+  const held = { broken: null, sure: isCalm && seconds >= FEWEST_SECONDS && gauges.every(isSurelyKept) }
   if (isOver) return held
   if (kind === 'proof' || broken.length > 0 || !isCalm) return null
-  const isFine = gauges.every(({ all, bad, isClear }) => all > 0 && (kind === 'climb' || bad === 0 || isClear))
+  const isFine = gauges.every((gauge) => (kind === 'climb' ? gauge.all > 0 : isSurelyKept(gauge)))
   return isFine && seconds >= (kind === 'climb' ? CLIMB_SECONDS : FEWEST_SECONDS) ? held : null
 }
+
+const isSurelyKept = ({ isClear, bad, all }: Gauge): boolean => isClear || (bad === 0 && all > 0)

@@ -37,13 +37,13 @@ export class Holder implements Pilot {
   #seconds = { below: 0, at: 0, above: 0 }
   #rates = { sum: 0, min: Number.POSITIVE_INFINITY, max: 0 }
 
-  constructor(holding: Holding, scenario: Scenario) {
+  constructor(holding: Holding, scenario: Scenario, conditions: number) {
     this.wanted = holding.from
     this.#holding = holding
     this.#scenario = scenario
     this.#stepping = new Stepping(holding)
-    this.#stretch = new Stretch(holding.values.length)
-    this.#whole = new Stretch(holding.values.length)
+    this.#stretch = new Stretch(conditions)
+    this.#whole = new Stretch(conditions)
     this.#course = [{ at: scenario.startMs, rate: holding.from }]
   }
 
@@ -90,7 +90,9 @@ export class Holder implements Pilot {
     else if (place === 'below' && this.#rate >= this.#holding.most) this.#bounded.most += seconds
     else if (place === 'above' && this.#rate <= this.#holding.least) this.#bounded.least += seconds
     this.#seconds[place] += seconds
-    if (this.#reachedAt !== null || place === 'below') return
+    // The first doubling that is too much is a part of getting there.
+    const isReached = place === 'at' || (place === 'below' && this.#seconds.above > 0)
+    if (this.#reachedAt !== null || !isReached) return
     this.#reachedAt = end
     this.#whole.reset()
     this.#seconds = { below: 0, at: 0, above: 0 }

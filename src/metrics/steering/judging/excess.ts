@@ -24,6 +24,8 @@ export class Excess {
   sum = 0
   /** Seconds up to the last one that were all beyond. */
   inARow = 0
+  /** How many such rows there were. */
+  rows = 0
   #seconds = 0
   #squares = 0
   #variance = 0
@@ -32,6 +34,7 @@ export class Excess {
   add(excess: number, variance = 0): void {
     this.sum += excess
     this.inARow = excess > 0 ? this.inARow + 1 : 0
+    if (this.inARow === 1) this.rows++
     this.#seconds++
     this.#squares += excess * excess
     this.#variance += variance

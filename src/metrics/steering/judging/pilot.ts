@@ -17,7 +17,8 @@ export interface Pilot {
   changed(rate: number, at: RunMs): void
   /** A second that had the present rate, and of which all is known. */
   take(second: SteeredSecond): void
-  report(scenario: string, conditions: readonly SteeringCondition[]): SteeringReport
+  /** @param isEnded the coordinator has ended the run because nothing more was wanted */
+  report(scenario: string, conditions: readonly SteeringCondition[], isEnded: boolean): SteeringReport
 }
 
 /** With three significant digits, and within the bounds. */

@@ -98,11 +98,19 @@ export class Stretch {
     return this.growth > 0 && backlog.isClear && lately >= (sent - answered) / seconds / 2
   }
 
-  /** The part of its requests by which a queue grew in every second, or shrank in every one: then it is negative. Else 0. */
+  /**
+   * The part of its requests by which a queue grew in every second lately, or shrank in every one: then it is negative. Else 0.
+   * Of one that moves by a request or two, latencies tell how much.
+   */
   get drift(): number {
     const { sent, answered, last } = this.#sums
-    const signs = new Set(last.map(({ requests }) => Math.sign(requests.sent - ended(requests))))
-    return signs.size === 1 && Math.abs(sent - answered) > 2 * LAST ? 1 - answered / Math.max(1, sent) : 0
+    const way = Math.sign(sent - answered)
+    const moves = last.map(({ requests }) => way * (requests.sent - ended(requests)))
+    if (way === 0 || moves.some((move) => move < 0)) return 0
+    if (Math.abs(sent - answered) > 2 * LAST && !moves.includes(0)) return 1 - answered / Math.max(1, sent)
+    const slopes = last.slice(1).map(({ lagMs }, at) => (lagMs - last[at]!.lagMs) / 1000)
+    const isSteady = slopes.every((slope) => way * slope > 0 && Math.abs(slope) > Math.abs(slopes[0]! + slopes[1]!) / 4)
+    return isSteady ? slopes.at(-1)! : 0
   }
 
   get isShort(): boolean {
@@ -112,7 +120,14 @@ export class Stretch {
   /** A lease that lapses costs a second or two, and is not this. */
   get isClearlyShort(): boolean {
     const { shortfall } = this.#sums
-    return this.isShort && (shortfall.inARow > 4 || (shortfall.inARow > LAST && shortfall.isClear))
+    return (
+      this.isShort && (shortfall.inARow > 4 || (shortfall.inARow > LAST && shortfall.isClear) || shortfall.rows > 2)
+    )
+  }
+
+  /** Arrivals come in waves where they have to wait for room in flight. */
+  get isShortAgain(): boolean {
+    return this.isShort && this.#sums.shortfall.rows > 1
   }
 
   /** Iterations a second lately: those that were begun, and those that succeeded. */

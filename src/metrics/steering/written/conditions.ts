@@ -54,6 +54,12 @@ export function readHeld(figure: string, value: string): SteeringCondition | Thr
   if (/[<>=]/.test(value) || /[<>=][^{}]*$/.test(figure) || figure.length > LONGEST_TEXT) {
     return { error: 'a value is held, not compared', hint }
   }
+  if (['duration', 'warmup', 'arrivals', 'maxInFlight'].includes(figure)) {
+    return {
+      error: `${figure} stands beside \`hold\`, not in it`,
+      hint: 'write { hold: { "p(95)": 200ms }, duration: 1h }',
+    }
+  }
   const { metric, aggregation } = figureOf(figure)
   const selector = parseMetricSelector(metric)
   if ('error' in selector) return { ...selector, hint }
@@ -110,6 +116,23 @@ export function readConditions(steering: Steering): (SteeringCondition | Thresho
   return steering.kind === 'find'
     ? steering.until.map(readCondition)
     : steering.values.map(([figure, value]) => readHeld(figure, value))
+}
+
+/** Refusals are quick, and a server that is gone has no latency at all: a rate at which so many fail is not held. */
+const FEW_FAIL: SteeringCondition = { text: 'failed<5%', metric: 'failed', expression: 'rate<5%', implied: true }
+
+/** Of a suite that is valid. Where none bounds all failures, one that does is added. */
+export function conditionsOf(steering: Steering): readonly SteeringCondition[] {
+  const written = readConditions(steering).flatMap((one) => ('error' in one ? [] : [one]))
+  const isBounded = written.some(({ metric }) => {
+    const selector = parseMetricSelector(metric)
+    return (
+      !('error' in selector) &&
+      selector.filters.length === 0 &&
+      ['failed', 'iterations_failed'].includes(selector.metric)
+    )
+  })
+  return isBounded ? written : [...written, FEW_FAIL]
 }
 
 /** As a threshold: of the steered scenario, unless it names another. */

@@ -55,7 +55,7 @@ function placeProblems(steered: Steered, { onNodeLoss, mode, scenarios }: Suite)
   const measuredMs = scenario.durationMs - scenario.load.warmupMs
   if (measuredMs <= steering.forMs) {
     const message = `${formatDuration(measuredMs)} for the search, and ${formatDuration(steering.forMs)} to prove a rate`
-    problems.push({ path: pathOf(steered), message, hint: 'give the load a longer `duration`, or a shorter `for`' })
+    problems.push({ path: pathOf(steered), message, hint: 'give the search more time, or the proof less (`for`)' })
   }
   return problems
 }

@@ -1,13 +1,20 @@
 /** How a value was held, in sentences. */
 
 import type { HoldReport } from '../../../metrics/documents/steering-document.ts'
+import { parseThresholdExpression } from '../../../metrics/thresholds/threshold.ts'
 import { amountText } from '../../../metrics/thresholds/threshold-words.ts'
+import { unitNamed } from '../../../suite/contents/measure-units.ts'
 import { formatRate, formatRunTime } from '../../../suite/notation/format.ts'
 import { figureName } from './limit-words.ts'
 
 /** `p(95) at 200ms: it was 196ms, with 1,400/s on average (1,100 … 1,620)`. */
-export function holdSentence({ conditions, rate, reachedAt }: HoldReport): string {
-  const asked = conditions.map(({ text }) => text).join(', ')
+export function holdSentence(hold: HoldReport): string {
+  const { rate, reachedAt } = hold
+  const conditions = hold.conditions.filter(({ implied, observed }) => !implied || (observed ?? 0) > 0)
+  const asked = conditions
+    .filter(({ implied }) => !implied)
+    .map(({ text }) => text)
+    .join(', ')
   if (rate === null) return `${asked}: nothing is measured`
   const figures = conditions
     .map(
@@ -16,7 +23,24 @@ export function holdSentence({ conditions, rate, reachedAt }: HoldReport): strin
     .join(', ')
   if (reachedAt === null) return `${asked} was not reached: ${figures}, with up to ${formatRate(rate.max)}`
   const range = `${formatRate(rate.min).slice(0, -2)} … ${formatRate(rate.max).slice(0, -2)}`
-  return `${asked}: from ${formatRunTime(reachedAt)} on ${figures}, with ${formatRate(rate.mean)} on average (${range})`
+  return `${asked}${isHeld(hold) ? '' : ' was not held'}: from ${formatRunTime(reachedAt)} on ${figures}, with ${formatRate(rate.mean)} on average (${range})`
+}
+
+/** Figures may be so far beyond their values, over all the time. */
+const NEAR = 0.15
+
+/** Whether it was reached, and since then no figure was far beyond its value. */
+export function isHeld({ reachedAt, conditions }: HoldReport): boolean {
+  const isNear = ({ expression, metric, observed, unit }: HoldReport['conditions'][number]) => {
+    const parsed = parseThresholdExpression(expression)
+    if ('error' in parsed || observed === null) return false
+    const value =
+      metric.startsWith('measure') && parsed.unit !== 'plain'
+        ? parsed.value / unitNamed(unit ?? null).size
+        : parsed.value
+    return parsed.operator === '>' ? 1 - observed <= (1 + NEAR) * (1 - value) : observed <= (1 + NEAR) * value
+  }
+  return reachedAt !== null && conditions.every(isNear)
 }
 
 /** How near it stayed, and what kept the rate from following. */

@@ -92,13 +92,20 @@ export function limitNotes(limit: LimitReport, final = true): string[] {
   return [
     ...(isFound ? [`${method}; ${formatRate(holds.rate)} held for ${holds.seconds} s`, sureWords(holds, by)] : []),
     ...(sign === undefined ? [] : [`to find the target's limit, ${SIGNS[sign][1]}`]),
-    ...(final && outcome === 'unfinished' ? ['a search needs a longer duration, or a wider precision'] : []),
+    ...(final && outcome === 'unfinished'
+      ? ['a search that was not stopped needs more time, or more rows of data, or a wider precision']
+      : []),
     ...(final ? unjudged(limit) : []),
   ]
 }
 
 function sureWords({ low, high }: NonNullable<LimitReport['holds']>, by: LimitReport['by']): string {
-  const kept = low === 0 ? 'no rate had requests enough to be sure of' : `${formatRate(low)} holds`
-  const broken = high === null || by !== 'target' ? '' : `, and ${formatRate(high)} does not`
-  return `beyond the noise of their seconds (95 %): ${kept}${broken}`
+  const known = [
+    low > 0 && `${formatRate(low)} holds`,
+    high !== null && by === 'target' && `${formatRate(high)} breaks`,
+  ]
+  const told = known.filter((text) => text !== false).join(', and ')
+  return told === ''
+    ? 'no trial had requests enough to be beyond noise'
+    : `beyond the noise of their seconds (95 %): ${told}`
 }

@@ -3,7 +3,7 @@
 import type { LimitReport, LimitTrial, SteeringReport } from '../../../metrics/documents/steering-document.ts'
 import { amountText } from '../../../metrics/thresholds/threshold-words.ts'
 import { formatRate, formatRunTime } from '../../../suite/notation/format.ts'
-import { holdNotes, holdSentence } from './hold-words.ts'
+import { holdNotes, holdSentence, isHeld } from './hold-words.ts'
 import { brokenWords, figureName, limitNotes, limitSentence, limitTrouble, SIGNS } from './limit-words.ts'
 
 export interface ToldSteering {
@@ -20,7 +20,7 @@ export interface ToldSteering {
 export function toldSteering({ limit, hold }: SteeringReport, final: boolean): ToldSteering | undefined {
   if (hold !== undefined) {
     const { least, generator } = hold.bounded
-    const colour = hold.reachedAt === null || least + generator > 0 ? 'amber' : 'green'
+    const colour = !isHeld(hold) || least + generator > 0 ? 'amber' : 'green'
     return { title: 'Hold', colour, sentence: holdSentence(hold), notes: holdNotes(hold), heads: [], rows: [] }
   }
   if (limit === undefined) return undefined

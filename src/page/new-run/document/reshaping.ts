@@ -85,12 +85,18 @@ export const LOADS: Readonly<Record<string, LoadKind>> = {
     first: { stages: stages({ users: 10 }) },
     also: [...CLOSED, 'repeat', 'startUsers'],
   },
+  find: {
+    words: 'Find the limit',
+    first: { find: { until: ['p(95)<200ms', 'failed<1%'], most: '1000/s' } },
+    also: [...OPEN, 'duration'],
+  },
+  hold: { words: 'Hold a value', first: { hold: { 'p(95)': '200ms', most: '1000/s' }, duration: '10m' }, also: OPEN },
 }
 
 export function loadKindOf(load: Value | undefined): string {
   const has = (...path: Path) => valueAt(load, ...path) !== undefined
   if (has('profile')) return Object.keys(LOADS).find((kind) => has('profile', kind)) ?? 'ramp'
-  if (!has('stages')) return has('users') ? 'users' : 'rate'
+  if (!has('stages')) return ['find', 'hold', 'users'].find((kind) => has(kind)) ?? 'rate'
   return itemsOf(valueAt(load, 'stages')).some((_, index) => has('stages', index, 'users'))
     ? 'userStages'
     : 'rateStages'

@@ -77,7 +77,8 @@ export function endWithRows(suite: Suite): Suite {
 }
 
 function lengthOf({ load, durationMs, iterations }: Scenario): number {
-  if (iterations === undefined || load.model === 'closed') return durationMs
+  // When a steered load comes to the end of its rows, nobody knows beforehand.
+  if (iterations === undefined || load.model === 'closed' || load.steering !== undefined) return durationMs
   const end = rowsEndMs(load, createProfile(load), iterations)
   return end === null ? durationMs : Math.min(durationMs, end)
 }

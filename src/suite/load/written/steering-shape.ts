@@ -67,13 +67,26 @@ const condition = z.string().meta({
   examples: ['p(95)<200ms', 'failed<1%'],
 })
 
+/** YAML makes a map of a condition that has its metric before it, unless that is quoted. */
+const unquoted = z
+  .record(z.string(), condition)
+  .meta({ title: 'Condition by its metric', examples: [{ duration: 'p(99)<1s' }] })
+
 export const findSchema = z
   .strictObject({
-    until: z.union([z.array(condition).min(1).max(LIMITS.steeringConditions), condition]).meta({
-      title: 'Until',
-      description: 'The rate is raised until one of these breaks.',
-      examples: [['p(95)<200ms']],
-    }),
+    until: z
+      .union([
+        z
+          .array(z.union([condition, unquoted]))
+          .min(1)
+          .max(LIMITS.steeringConditions),
+        condition,
+      ])
+      .meta({
+        title: 'Until',
+        description: 'The rate is raised until one of these breaks.',
+        examples: [['p(95)<200ms']],
+      }),
     ...rates,
     for: durationLeaf({
       title: 'Time of the proof',
@@ -130,7 +143,10 @@ function buildRates({ from, least, most = LIMITS.rate }: Rates): Pick<Finding, k
 
 export function buildFinding(shaped: z.output<typeof findSchema>): Finding {
   const { until, for: forMs = FOR_MS, precision = PRECISION } = shaped
-  return { kind: 'find', ...buildRates(shaped), until: [until].flat(), forMs, precision }
+  const texts = [until]
+    .flat()
+    .flatMap((one) => (typeof one === 'string' ? one : Object.entries(one).map((pair) => pair.join(': '))))
+  return { kind: 'find', ...buildRates(shaped), until: texts, forMs, precision }
 }
 
 export function buildHolding(shaped: z.output<typeof holdSchema>): Holding {
