@@ -33,7 +33,19 @@ export function stepWords(tasks: TaskLanguages): StrayKeys {
   }
 }
 
-const OF_LOAD = ['rate', 'users', 'duration', 'stages', 'profile', 'iterations', 'warmup', 'thinkTime', 'arrivals']
+const OF_LOAD = [
+  'rate',
+  'users',
+  'find',
+  'hold',
+  'duration',
+  'stages',
+  'profile',
+  'iterations',
+  'warmup',
+  'thinkTime',
+  'arrivals',
+]
 
 export function scenarioWords(tasks: TaskLanguages): StrayKeys {
   const { synonyms, within } = taskWords(tasks)
