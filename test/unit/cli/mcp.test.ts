@@ -28,6 +28,21 @@ function given(scenario: object, rest: object = {}) {
   return readGiven(JSON.stringify({ name: 'shop', target: 'http://127.0.0.1:8080', scenarios, ...rest }), USUAL)
 }
 
+describe('the hints of the ceiling', () => {
+  for (const [scenario, hint] of [
+    [
+      { http: { url: '/', redirects: 10 }, load: { rate: '9/s', duration: '1s' } },
+      /^10 of the 11 requests .* redirects/,
+    ],
+    [{ load: { users: 1, iterations: 1 } }, /give its load a `duration`/],
+    [{ load: { hold: { 'p(95)': '200ms' }, duration: '10s' } }, /a `most`/],
+  ] as const) {
+    it(`say ${hint.source}`, async () => {
+      assert.match(runProblems((await given(scenario)).suite, USUAL)[0]!.hint!, hint)
+    })
+  }
+})
+
 describe('the ceiling of vajra mcp', () => {
   const steps = (...list: object[]) => ({ http: undefined, steps: list })
   const users = (load: object) => ({ load: { users: 3, duration: '10s', ...load } })

@@ -4,9 +4,11 @@
  */
 
 import type { Problem } from '../../../base/errors.ts'
+import { LIMITS } from '../../../base/limits.ts'
 import type { Journey, Step } from '../../../suite/contents/journey-spec.ts'
-import { type ClosedLoad, limitOf, type Scenario, type Suite } from '../../../suite/contents/spec.ts'
+import { type ClosedLoad, limitOf, type Scenario, type Suite, steeringOf } from '../../../suite/contents/spec.ts'
 import { createProfile } from '../../../suite/load/planned/profile.ts'
+import { MOST_MS } from '../../../suite/load/written/load-end.ts'
 import { formatDuration } from '../../../suite/notation/units.ts'
 import { type Allowance, byFlag } from './allowance.ts'
 
@@ -16,12 +18,12 @@ const USUAL_CHORE_MS = 60_000
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0)
 
-function requestsOfStep({ repeat, until, retry, task }: Step): number {
+function requestsOfStep({ repeat, until, retry, task }: Step, follows = true): number {
   const inTime = until?.atMostMs == null || until.everyMs === 0 ? Infinity : until.atMostMs / until.everyMs
   const waits = until === undefined ? 1 : Math.min(until.times ?? Infinity, Math.floor(inTime) + 1)
   const { redirects = 0 } = (task.parameters.following ?? {}) as { readonly redirects?: number }
   // Each answer that is waited out has its retries anew, and each try its redirects.
-  return repeat * waits * (1 + (retry?.times ?? 0)) * (1 + redirects)
+  return repeat * waits * (1 + (retry?.times ?? 0)) * (follows ? 1 + redirects : 1)
 }
 
 /** Of each course that an iteration may take. */
@@ -70,6 +72,11 @@ function together({ scenarios }: Suite, amountOf: (scenario: Scenario) => number
   return Math.max(...scenarios.map(({ startMs }) => sum(from(startMs).map(amountOf))))
 }
 
+const OPEN_ENDED = 'nobody knows how long a number of iterations takes: give its load a `duration` too'
+
+const isOpenEnded = ({ scenarios }: Suite): boolean =>
+  scenarios.some(({ load }) => load.model === 'closed' && limitOf(load) !== undefined && load.durationMs === MOST_MS)
+
 /** What keeps a suite from being run. */
 export function runProblems(suite: Suite, allowance: Allowance): Problem[] {
   const problems = [...rateProblems(suite, allowance), ...choreProblems(suite, allowance)]
@@ -88,23 +95,43 @@ export function runProblems(suite: Suite, allowance: Allowance): Problem[] {
   }
   return [
     ...problems,
-    ...tooLong('scenarios', suite.durationMs, allowance.durationMs),
+    ...tooLong('scenarios', suite.durationMs, allowance.durationMs).map((problem) =>
+      isOpenEnded(suite) ? { ...problem, hint: OPEN_ENDED } : problem,
+    ),
     ...tooLong('gracefulStop', suite.gracefulStopMs, Math.max(USUAL_STOP_MS, allowance.durationMs)),
   ]
+}
+
+/** How many requests of the longest iteration are redirects that may never come, as a beginning of a hint. */
+function redirectsText({ steps, branches }: Journey): string {
+  const countOf = (indices: readonly number[], follows: boolean) =>
+    sum(indices.map((index) => requestsOfStep(steps[index]!, follows)))
+  const [longest = []] = branches.map((branch) => branch.steps).sort((a, b) => countOf(b, true) - countOf(a, true))
+  const all = countOf(longest, true)
+  const redirects = all - countOf(longest, false)
+  return redirects > 0
+    ? `${redirects} of the ${all} requests of an iteration are redirects: lower \`redirects\`; or `
+    : ''
+}
+
+/** @param less what helps where all is bounded */
+function rateHint(scenario: Scenario, { iterations, requests }: Demand, less: string): string {
+  if (steeringOf(scenario.load)?.most === LIMITS.rate)
+    return 'give its `find` or `hold` a `most`: the highest rate that it may try'
+  if (!Number.isFinite(iterations))
+    return 'users have no rate of their own: give the scenario a `pacing`, as 1s, or its load a `thinkTime`; or take a `rate`'
+  return Number.isFinite(requests) ? redirectsText(scenario) + less : 'give `until` a number of `times`'
 }
 
 function rateProblems(suite: Suite, allowance: Allowance): Problem[] {
   const rate = together(suite, (scenario) => demandOf(scenario).rate)
   if (rate <= allowance.rate) return []
   const ceiling = `above the ceiling of ${allowance.rate}/s`
-  const less = `take less load, or fewer steps, repeats, tries and redirects; or ${byFlag(`--max-rate ${rate}/s`)}`
+  const less = `take less load, or fewer steps, repeats, tries and redirects; or ${byFlag(Number.isFinite(rate) ? `--max-rate ${rate}/s` : 'a higher --max-rate')}`
   const alone = suite.scenarios.flatMap((scenario, index) => {
     const demand = demandOf(scenario)
     if (demand.rate <= allowance.rate) return []
-    const unbounded = Number.isFinite(demand.iterations)
-      ? 'give `until` a number of `times`'
-      : 'users have no rate of their own: give the scenario a `pacing`, as 1s, or its load a `thinkTime`; or take a `rate`'
-    const hint = Number.isFinite(demand.rate) && Number.isFinite(rate) ? less : unbounded
+    const hint = rateHint(scenario, demand, less)
     return [{ path: `scenarios[${index}]`, message: `${demandText(demand)}: ${ceiling}`, hint }]
   })
   if (alone.length > 0) return alone
