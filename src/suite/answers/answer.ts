@@ -126,7 +126,8 @@ export function partReader(part: AnswerPart, nullIsNothing = false): ReadPart {
 }
 
 /** The same of what a step takes out of its answers. */
-export function extractionReader({ part, pattern, default: fallback }: Extraction): ReadPart {
+export function extractionReader({ part, pattern, default: fallback, asJson }: Extraction): ReadPart {
+  if (asJson && part.kind === 'json') return bounded(jsonReader(part.path, fallback !== null, true))
   if (pattern === undefined) return partReader(part, fallback !== null)
   const find = foundBy(pattern)
   const read = reader(part, fallback !== null)
@@ -170,13 +171,13 @@ function reader(part: AnswerPart, nullIsNothing: boolean): ReadPart {
   }
 }
 
-function jsonReader(path: string, nullIsNothing: boolean): ReadPart {
+function jsonReader(path: string, nullIsNothing: boolean, keepsQuotes = false): ReadPart {
   const parsed = parseJsonPath(path)
   if (!parsed.ok) throw new Error(parsed.message)
   return (answer, draws) => {
     const found = answer.find(parsed.value, draws)
     if (found === undefined || (found.value === null && nullIsNothing)) return undefined
-    return typeof found.value === 'string' ? found.value : exactJson(found.value)
+    return typeof found.value === 'string' && !keepsQuotes ? found.value : exactJson(found.value)
   }
 }
 

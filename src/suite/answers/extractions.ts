@@ -4,6 +4,7 @@ import * as z from 'zod'
 import type { Remark } from '../../base/errors.ts'
 import { LIMITS } from '../../base/limits.ts'
 import type { AnswerPart, Extraction } from '../contents/journey-spec.ts'
+import { exactJson } from '../notation/exact-json.ts'
 import { isMap } from '../notation/raw.ts'
 import { formatPath, show } from '../notation/show.ts'
 import { VALUE_NAME } from '../templates/template.ts'
@@ -47,6 +48,12 @@ export const extractSchema = z
           title: 'Random',
           description:
             'Of several things that are found, as by `json:$.items[*].id` or `css:li a`, or of the list that a JSONPath leads to, one by chance in place of the first.',
+          default: false,
+        }),
+        asJson: z.boolean().optional().meta({
+          title: 'As JSON',
+          description:
+            'What a JSONPath finds is taken as JSON, a text with its quotes: `{{json:name}}` then sends it with the type that it had.',
           default: false,
         }),
         keep: z.boolean().optional().meta({
@@ -93,7 +100,8 @@ export function readExtractions(raw: unknown, path: readonly PropertyKey[]): Rea
     if (typeof map.from !== 'string') continue
     const part = parseAnswerPart(map.from)
     if (part.ok) {
-      const fallback = map.default === undefined ? null : String(map.default)
+      const asJson = map.asJson === true && { asJson: true as const }
+      const fallback = map.default === undefined ? null : asJson ? exactJson(map.default) : String(map.default)
       const random = map.random === true && { random: true as const }
       const keep = map.keep === true && { keep: true as const }
       const pattern = typeof map.regex === 'string' && { pattern: map.regex }
@@ -104,8 +112,13 @@ export function readExtractions(raw: unknown, path: readonly PropertyKey[]): Rea
         default: fallback,
         secret: map.secret === true,
         ...random,
+        ...asJson,
         ...keep,
       })
+      if (asJson && (part.value.kind !== 'json' || pattern)) {
+        const hint = 'take it with json:$.path and without `regex`, or leave `asJson` out'
+        problems.push({ path: formatPath([...at, 'asJson']), message: 'this is a text, whatever the answer has', hint })
+      }
       if (random && !SEVERAL.includes(part.value.kind)) {
         const message = `${show(map.from)} finds one thing only`
         const hint = 'choose among what json:$.path, css:SELECTOR or xpath:PATH finds'

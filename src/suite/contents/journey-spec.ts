@@ -42,6 +42,8 @@ export interface Extraction {
   readonly default: string | null
   /** Of several things that are found, or of the list that a JSONPath leads to, one by chance. Else the first. */
   readonly random?: true
+  /** Whether it is the JSON of what a JSONPath finds, a text with its quotes. So is the default, then. */
+  readonly asJson?: true
   /** Whether a user has it in its later iterations too; before the first answer it is the default, if there is one. */
   readonly keep?: true
   /** Whether it stays on its node also where others are given to all nodes: results of a setup. */
