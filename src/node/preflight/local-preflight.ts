@@ -4,6 +4,7 @@ import type { Problem } from '../../base/errors.ts'
 import type { LocalFinding } from '../../base/finding.ts'
 import type { AttachedFiles } from '../../suite/contents/file-spec.ts'
 import type { Suite } from '../../suite/contents/spec.ts'
+import { variableHint } from '../../suite/notation/references.ts'
 import { formatPath } from '../../suite/notation/show.ts'
 import { firedTasks } from '../../suite/steps/fired-tasks.ts'
 import { Deadline, processNow } from '../../system/deadline.ts'
@@ -164,7 +165,7 @@ function judgeVariables({ env = [] }: Suite, environment: LocalPreflightOptions[
     level: 'FAIL',
     path: 'env',
     seen: `the environment variable ${name} is not set on this node`,
-    hint: 'set it where the node is started, or give all nodes a value: -e NAME=VALUE',
+    hint: variableHint([name]),
   }))
 }
 

@@ -89,6 +89,14 @@ export function isSecretName(name: string): boolean {
   return /pass|secret|token|key|cred|auth/i.test(name)
 }
 
+/** What to do about variables that a node lacks. What `-e` gives is kept with the run, so it is no way for secrets. */
+export function variableHint(names: readonly string[]): string {
+  const secret = names.find(isSecretName)
+  return secret === undefined
+    ? 'set it where the node is started, or give all nodes a value: -e NAME=VALUE'
+    : `set it in the environment of the command that fires: ${secret}=… vajra run …, or of each node of a mesh`
+}
+
 /** Keys under which a credential stands: what is given there is not shown in messages. */
 export const CREDENTIAL_KEYS: readonly string[] = Object.freeze([
   'auth',

@@ -11,6 +11,7 @@ import { compileCondition } from '../../../suite/answers/test-value.ts'
 import type { Condition, Step } from '../../../suite/contents/journey-spec.ts'
 import type { Scenario, Suite } from '../../../suite/contents/spec.ts'
 import { MeasureWork } from '../../../suite/measures/measure-work.ts'
+import { variableHint } from '../../../suite/notation/references.ts'
 import { namesIn, referencesIn } from '../../../suite/templates/template.ts'
 import type { Values } from '../../../suite/templates/text.ts'
 import { IterationValues, ScenarioValues, type ValueSource } from '../../../suite/templates/values.ts'
@@ -123,7 +124,7 @@ export class ScenarioWork implements IterationWork {
     const lacking = (suite.env ?? []).filter((name) => environment[name] === undefined)
     if (lacking.length > 0) {
       throw new VajraError('TASK_SETUP_FAILED', `env: this node has no ${lacking.join(', ')} in its environment`, {
-        hint: 'set it where the node is started, or give all nodes a value: -e NAME=VALUE',
+        hint: variableHint(lacking),
       })
     }
     if (scenario.cookies !== undefined) this.#makeJar = await loadJars()
