@@ -11,6 +11,7 @@ import { envOf, METHODS, RequestWriter, ROOM, type Sent } from '../recorded/writ
 import { optionsOf } from './options.ts'
 import { codeOf, isDocument, plainOf } from './pasted.ts'
 import { CurlRequest } from './request.ts'
+import { Sessions } from './session.ts'
 import { bashCommand, type Command, cmdCommand, type Lookup, matchAt } from './words.ts'
 
 /** Behind a prompt, or where its output is kept. */
@@ -67,6 +68,7 @@ class Script {
   readonly #steps: Written[] = []
   readonly #values = new Map<string, string>()
   readonly #origins = new Map<string, string>()
+  readonly #sessions = new Sessions()
   #room = ROOM
   #line = 1
   #isInOther = false
@@ -155,17 +157,18 @@ class Script {
       if (sent.length === 0) this.#leave('a command without a URL')
       for (const written of sent) {
         const { url, doubt } = this.#placed(written.url)
-        const one = { ...written, url }
+        const { sent: one, doubts: ofCookies } = this.#sessions.renewed({ ...written, url })
         const why = this.#whyNot(one)
         if (why !== undefined) {
           this.#leave(why)
           continue
         }
         const { http, doubts } = this.writer.write(one)
+        this.#sessions.note(one, http)
         const step = { http: { ...http, ...structuredClone(settings) } }
         this.#room -= JSON.stringify(step).length
         this.#steps.push(step)
-        const all = new Set([...doubt, ...shellDoubts, ...request.doubts, ...doubts])
+        const all = new Set([...doubt, ...shellDoubts, ...request.doubts, ...ofCookies, ...doubts])
         if (all.size > 0) remarks.look(step, [...all].join('; '))
         else remarks.carried()
       }

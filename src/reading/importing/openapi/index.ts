@@ -11,6 +11,7 @@ import { choose, familiesOf, inOrder } from './journey/order.ts'
 import { readOperations } from './specification/operations.ts'
 import { References, textOf } from './specification/references.ts'
 import { mainServer } from './specification/servers.ts'
+import { loginOf, writeLogin } from './steps/login.ts'
 import { type Around, StepWriter, SWITCH } from './steps/steps.ts'
 
 const MOST_OPERATIONS = 20_000
@@ -98,11 +99,13 @@ function fits(stops: readonly Stop[], around: Omit<Around, 'remarks'>): boolean 
 function write(stops: readonly Stop[], around: Around): Draft {
   const { references, remarks, server } = around
   const writer = new StepWriter(stops, around)
-  const groups = [...familiesOf(stops)].map(([group, family]) => ({
+  const login = loginOf(stops, around)
+  const groups = [...familiesOf(stops.filter((stop) => stop !== login?.stop))].map(([group, family]) => ({
     group,
     continueOnError: true,
     steps: inOrder(family).map((stop) => writer.write(stop)),
   }))
+  const setup = login && [writeLogin(login, writer, around)]
   const held = [...writer.taken.values()].filter(({ isHeld }) => isHeld).length
   const env = [...(held > 0 ? [`${SWITCH}=no`] : []), ...writer.env]
   const suite: Written = {
@@ -111,6 +114,7 @@ function write(stops: readonly Stop[], around: Around): Draft {
     env: env.length > 0 ? env : undefined,
     variables: Object.keys(writer.variables).length > 0 ? writer.variables : undefined,
     auth: undefined,
+    ...(setup && { setup }),
     scenarios: packed(groups).map((steps, index) => ({
       name: index === 0 ? 'journey' : `journey-${index + 1}`,
       load: firstLoad(remarks),

@@ -14,6 +14,7 @@ export type Id =
 
 const plain = (name: string): string => name.toLowerCase().replace(/[^a-z\d]/g, '')
 const WRAPPERS = ['data', 'result', 'item']
+const TOKENS = ['accesstoken', 'token', 'authtoken', 'jwt']
 
 /** The field that a parameter stands for: of its own name, or `id` for `thingId` and `name` for `thing_name`. */
 export function fieldFor(name: string, fields: readonly string[]): string | undefined {
@@ -67,6 +68,17 @@ export function idInAnswer(maker: Operation, name: string, references: Reference
   }
   const headers = [...maker.answers.values()].flatMap((one) => Object.keys(mapOf(one.headers)))
   return headers.some((header) => header.toLowerCase() === 'location') ? { kind: 'location' } : undefined
+}
+
+/** Where its answer has what a bearer sends. */
+export function tokenInAnswer(login: Operation, references: References): string[] | undefined {
+  const answer = Told.of(login, references)
+  for (const keys of [[], ...WRAPPERS.map((wrapper) => [wrapper])]) {
+    const { fields } = keys[0] === undefined ? answer : answer.at(keys[0])
+    const [field] = TOKENS.flatMap((token) => fields.filter((one) => plain(one) === token))
+    if (field !== undefined) return [...keys, field]
+  }
+  return undefined
 }
 
 export function chosenIdOf(maker: Operation, name: string, references: References): Id | undefined {
