@@ -211,7 +211,7 @@ describe("Artillery's scripts", () => {
     const flow = [{ get: { url: '/', capture } }, { put: { url: '/', json: '{{ cart }}' } }]
     const [first, second] = of(flow, { defaults: { headers: { authorization: 'Bearer {{ token }}' } } }).steps
     assert.equal(first.http.headers.authorization, undefined)
-    assert.deepEqual([second.http.headers.authorization, second.http.json], ['Bearer {{token}}', '{{json:cart}}'])
+    assert.deepEqual([second.http.headers.authorization, second.http.json], ['Bearer {{token}}', '{{json:cartJson}}'])
   })
 
   it('lose no field to a key with a template', () => {

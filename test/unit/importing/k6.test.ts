@@ -179,12 +179,13 @@ describe('importing tests of k6', () => {
   it('leaves values to a script whose type no template knows', () => {
     const post = (body: string) =>
       of(`export default () => { const r = http.get('http://shop.test/'); http.post('http://shop.test/', ${body}) }`)
-    const bodies = [
-      "JSON.stringify({ a: r.json('a') })",
-      'JSON.stringify([Number(__ENV.N)])',
-      "'' + (Number(__ENV.N) + 1)",
-    ]
+    const bodies = ['JSON.stringify([Number(__ENV.N)])', "'' + (Number(__ENV.N) + 1)"]
     for (const body of bodies) assert.ok(post(body).suite.scenarios[0].script, body)
+    const [first, second] = post("JSON.stringify({ a: r.json('a') })").suite.scenarios[0].steps
+    assert.deepEqual(
+      [first.extract, second.http.json],
+      [{ aJson: { from: 'json:$.a', asJson: true } }, { a: '{{json:aJson}}' }],
+    )
     assert.deepEqual(post("{ a: r.json('a'), b: null }").suite.scenarios[0].steps[1].http.form, {
       a: '{{a}}',
       b: '<nil>',

@@ -84,7 +84,16 @@ export function addCaptures(step: Written, written: unknown, place: string, read
       const slot = values.nameOf(as)
       extract[slot] = isStrict && !source.random ? from : { ...source, from, ...(!isStrict && { default: '' }) }
       const isText = !from.startsWith('json:') || /(token|name|email|uuid|url)$/i.test(as)
-      return { slot, kind: isText ? 'text' : 'unknown', isPath: /(url|uri|path|link|href|location)$/i.test(as) }
+      const isPath = /(url|uri|path|link|href|location)$/i.test(as)
+      // A second extraction would draw another, or keep its value where a later capture gives a new one.
+      if (isText || source.random || values.capturedAgain.has(textOf(spec.as)))
+        return { slot, kind: isText ? 'text' : 'unknown', isPath }
+      const typed = (): Value => {
+        const twin = values.nameOf(`${as}Json`, 'typed')
+        extract[twin] = { from, asJson: true, ...(!isStrict && { default: '' }) }
+        return { slot: twin, kind: 'json' }
+      }
+      return { slot, kind: 'unknown', isPath, typed }
     }
     const as = textOf(spec.as)
     // Templates here do not look into values: a part that is named later is extracted too.

@@ -60,7 +60,7 @@ function read(file: ForeignFile, context: ImportContext): Draft {
   }
   const config = configOf(script, context)
   const values = new Values(context)
-  for (const [, name] of textOf(script).matchAll(/"as":"([^"]+)"/g)) values.captured.add(name!)
+  for (const flow of [script.before, ...listOf(script.scenarios), script.after]) values.noteCaptures(textOf(flow))
   const suite: Written = {}
   const isWhole = config.target === undefined && !/"ur[li]":"(\/|\{\{ *target)/.test(textOf(script))
   const basePath = isWhole ? '' : addTarget(suite, config, values, remarks)
@@ -139,20 +139,23 @@ function configOf(script: Fields, { others, environment, remarks }: ImportContex
   return { ...whole, environments: chosen }
 }
 
-/** @returns the path of the target */
+/** @returns what stands before the paths of requests */
 function addTarget(suite: Written, config: Fields, values: Values, remarks: Remarks): string {
   const templates = new Templates(values, values.scope)
   const written = config.target === undefined ? '{{ $env.TARGET }}' : textOf(config.target).trim()
   const target = templates.text(written).replace(/^(https?):\/?(?=[^/])/, '$1://')
   const [, origin = target, path = ''] = /^((?:\w+:\/\/)?[^/]*)(.*)$/s.exec(target) ?? []
   suite.target = origin.replace(/^ws/, 'http')
+  // Its value may have a path, which a relative URL would lose.
+  const isVariable = config.target !== undefined && /^\{\{env\.\w+\}\}$/.test(origin)
   if (config.target === undefined) templates.doubts.push('the script has no target: set TARGET, or give --target')
-  else if (origin.startsWith('{{'))
+  else if (origin.startsWith('{{') && !isVariable)
     templates.doubts.push('a path in its value is not put before URLs that begin with /')
   if (path.endsWith('/'))
     templates.doubts.push('Artillery sent the / at the end of the target and that of a URL both; here it is one')
   if (templates.doubts.length > 0) remarks.look(suite, templates.doubts.join('; '), 'target')
   if (!target.includes('{{')) values.scope.set('target', literalValue(target))
+  if (isVariable) return written.replace(/\/$/, '')
   return (/^(?:\w+:\/+)?[^/]*(.*)$/s.exec(written)?.[1] ?? '').replace(/\/$/, '')
 }
 
@@ -197,7 +200,8 @@ function ofSetup(value: Value): Value {
     const inner = value.part?.(path)
     return inner && ofSetup(inner)
   }
-  return { ...value, slot: `setup.${value.slot}`, part }
+  const { typed } = value
+  return { ...value, slot: `setup.${value.slot}`, part, ...(typed && { typed: () => ofSetup(typed()) }) }
 }
 
 function onceOf(script: Fields, key: 'before' | 'after', reading: FlowReading) {

@@ -48,6 +48,7 @@ export class Templates {
     if (parts.length > 1 || typeof only !== 'object') return this.#joined(parts, 'text')
     // What a literal has in it is not filled in again: it might name itself.
     if (only.slot === undefined && !textOf(only.literal).includes('{{')) return this.json(only.literal, name)
+    if (only.typed !== undefined) return this.#joined([only.typed()], 'json')
     if (only.kind === 'unknown' && isWhole) return this.#joined(parts, 'json')
     if (only.kind === 'unknown')
       this.doubts.push(

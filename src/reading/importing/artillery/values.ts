@@ -3,6 +3,7 @@
 import { BUILTIN_NAMES } from '../../../suite/answers/extractions.ts'
 import { isMap, mapOf } from '../../../suite/notation/raw.ts'
 import type { ImportContext, Written } from '../common/importer.ts'
+import { copiedAsUtf8 } from '../common/remarks.ts'
 import { count, type Fields, listOf, numberOf, tellOthers, textOf } from './script.ts'
 
 export interface Value {
@@ -15,6 +16,8 @@ export interface Value {
   readonly isPath?: boolean
   readonly isNoList?: boolean
   readonly doubt?: string
+  /** The same as JSON, of the kind that it has in an answer. */
+  readonly typed?: () => Value
   /** A part of it, as `.id` or `[0]`. */
   readonly part?: (path: string) => Value | undefined
 }
@@ -54,12 +57,24 @@ export class Values {
   readonly scope: Scope = new Map()
   /** The names that any request of the script captures. */
   readonly captured = new Set<string>()
+  /** Those that one flow captures more than once. */
+  readonly capturedAgain = new Set<string>()
   readonly #context: ImportContext
   readonly #names = new Map<string, string>()
   readonly secrets = new Map<string, string>()
 
   constructor(context: ImportContext) {
     this.#context = context
+  }
+
+  /** @param flow as JSON */
+  noteCaptures(flow: string): void {
+    const seen = new Set<string>()
+    for (const [, name = ''] of flow.matchAll(/"as":"([^"]+)"/g)) {
+      if (seen.has(name)) this.capturedAgain.add(name)
+      seen.add(name)
+      this.captured.add(name)
+    }
   }
 
   /** The name in the suite, the same each time. Those of different `sort`s differ. */
@@ -158,15 +173,22 @@ export class Values {
     const known = ['path', 'fields', 'order', 'skipHeader', 'delimiter', 'cast', 'skipEmptyLines', 'name', 'loadAll']
     tellOthers(remarks, payload, known, place)
     const delimiter = textOf(payload.delimiter || ',')
-    const lines = beside(path)?.text.split(/\r?\n/, 1000).filter(Boolean)
+    const file = beside(path)
+    const lines = file?.text
+      .replace(/^\uFEFF/, '')
+      .split(/\r?\n/, 1000)
+      .filter(Boolean)
     const rows = lines?.map((line) => cellsOf(line, delimiter)) ?? []
     const header = payload.skipHeader === true ? (rows.shift() ?? fields) : undefined
     const width = Math.max(fields.length, rows[0]?.length ?? 0)
     const own = Array.from({ length: width }, (_, at) => fields[at]?.replace(/[^\w.-]+/g, '_') ?? `column${at + 1}`)
     const columns = header ?? own
     const name = this.nameOf(path.replace(/^.*[\\/]|\.\w+$/g, ''), place)
+    // Suites read UTF-8 alone.
+    const copy = file?.isBinary && file.text !== '' ? `${name}-utf8.csv` : undefined
+    if (copy !== undefined) this.files.set(copy, file!.text.replace(/^\uFEFF/, ''))
     const source = {
-      file: pathOf(path),
+      file: copy ?? pathOf(path),
       format: /\.csv$/i.test(path) ? undefined : 'csv',
       columns: header === undefined ? own.slice(0, rows[0]?.length) : undefined,
       delimiter,
@@ -180,11 +202,8 @@ export class Values {
       const traits = lines === undefined ? { kind: 'unknown' as const } : traitsOf(cells)
       this.scope.set(field, { slot: `${name}.${columns[at]}`, ...traits })
     }
-    count(
-      remarks,
-      source,
-      lines === undefined ? ['this file was not found, or is not in UTF-8: put it there, and look at its columns'] : [],
-    )
+    const lacking = lines === undefined ? ['this file was not found: put it there, and look at its columns'] : []
+    count(remarks, source, copy === undefined ? lacking : [copiedAsUtf8(path)])
   }
 }
 

@@ -61,3 +61,7 @@ export function leftOutLines(all: readonly LeftOut[]): string[] {
     return `${same[0]!.place}${same.length > 1 ? ` and ${same.length - 1} more` : ''}: ${text}`
   })
 }
+
+/** Of a file of data in another encoding. */
+export const copiedAsUtf8 = (path: string): string =>
+  `${path} is not in UTF-8: this is a copy of it, read as UTF-16 or else as Latin-1`

@@ -2,6 +2,7 @@
 
 import { isColumnName } from '../../../suite/templates/column-names.ts'
 import type { Written } from '../common/importer.ts'
+import { copiedAsUtf8 } from '../common/remarks.ts'
 import { type Element, isOn, said } from './plan/elements.ts'
 import type { Reading } from './plan/reading.ts'
 
@@ -11,7 +12,8 @@ export function giveColumns(element: Element, doubts: string[], reading: Reading
   const base = path?.split('/').at(-1) || 'rows.csv'
   // Plans often have the path that the file had on their author's machine.
   const found = [path || base, base].find((one) => context.beside(one) !== undefined)
-  const text = found === undefined ? undefined : context.beside(found)!.text.replace(/^\uFEFF/, '')
+  const file = found === undefined ? undefined : context.beside(found)
+  const text = file?.text.replace(/^\uFEFF/, '')
   const delimiter = values.literal(said(element, 'delimiter'))?.replace('\\t', '\t') || ','
   const named = said(element, 'variableNames').trim()
   // A line of names may always have quotes.
@@ -33,10 +35,12 @@ export function giveColumns(element: Element, doubts: string[], reading: Reading
   const name = values.nameOf(`${base.replace(/\.\w+$/, '')} rows${twin(element, reading)}`)
   const source: Written = found === undefined ? { path: `/data/${base}` } : { file: context.pathOf(found) }
   if (found === undefined)
-    doubts.push(`${base} was not found, or is not in UTF-8: put it beside the suite, and write \`file\` for \`path\``)
+    doubts.push(`${base} was not found: put it beside the suite, and write \`file\` for \`path\``)
   if (found === undefined && hasHeader && named !== '')
     doubts.push('its first line has to have the names that are used')
-  const layout = { delimiter, width: columns.length, hasHeader, keepsHeader }
+  const isRecoded = file?.isBinary === true && text !== ''
+  if (isRecoded) doubts.push(copiedAsUtf8(base))
+  const layout = { delimiter, width: columns.length, hasHeader, keepsHeader, isRecoded }
   const copy = text === undefined ? undefined : copyOf(text, element, layout, doubts)
   if (copy !== undefined) {
     source.file = `${name}.csv`
@@ -65,11 +69,13 @@ interface Layout {
   readonly hasHeader: boolean
   /** Whether its names are those of the columns in the suite. */
   readonly keepsHeader: boolean
+  /** Whether its text was not in UTF-8, which suites read alone. */
+  readonly isRecoded: boolean
 }
 
 /** Undefined where the file will do as it is. */
 function copyOf(text: string, element: Element, layout: Layout, doubts: string[]): string | undefined {
-  const { delimiter, width, hasHeader, keepsHeader } = layout
+  const { delimiter, width, hasHeader, keepsHeader, isRecoded } = layout
   const lines = text.split(/\r*\n|\r/)
   const head = lines.splice(0, hasHeader ? 1 : 0)
   if (!lines.some(Boolean)) doubts.push('its file has no rows, and the run does not start without any')
@@ -79,7 +85,8 @@ function copyOf(text: string, element: Element, layout: Layout, doubts: string[]
   }
   const rows = isQuoted ? lines : lines.map((line) => line && rowOf(line, delimiter, width))
   const copy = [...(keepsHeader ? head : []), ...rows].join('\n')
-  const isSame = copy === text.replaceAll('\r\n', '\n') && !/^utf-?16/i.test(said(element, 'fileEncoding'))
+  const isSame =
+    copy === text.replaceAll('\r\n', '\n') && !isRecoded && !/^utf-?16/i.test(said(element, 'fileEncoding'))
   return isSame ? undefined : copy
 }
 

@@ -77,8 +77,6 @@ export const importer: Importer = {
       thresholds: readThresholds(options.get('thresholds'), scenarios, work.metrics, remarks),
     }
     if (new Set(stops).size > 1) remarks.comment(scenarios, "all have the longest of the scenarios' gracefulStop")
-    const [, variable] = /^\{\{env\.(\w+)\}\}$/.exec(String(before.target)) ?? []
-    if (variable) remarks.comment(suite, `give another with -e ${variable}=…, not with --target`, 'target')
     if (work.files === undefined) remarks.comment(suite, DIFFERENCES, 'scenarios')
     return { suite, ...(work.files && { files: work.files }) }
   },
@@ -180,7 +178,7 @@ function asScript({ sources, exported, settings, plans }: Test, why: NotPlain, c
     const reason = `steps cannot say ${why.message}${why.place ? ` (${why.place})` : ''}`
     remarks.look(
       scenario,
-      `your own code, since ${reason}. Its groups and tags are not measured, and --target changes no address in it: give its variables with -e`,
+      `your own code, since ${reason}. Its groups and tags are not measured, and --target is refused: give its variables with -e`,
       'script',
     )
     return scenario

@@ -129,9 +129,7 @@ export class Request {
     // In k6 the default would be a number, and what the environment gives a text or a number.
     if (value instanceof Numeric || (value instanceof Variable && typeof value.fallback === 'number'))
       notPlain('a number of the environment')
-    // What is extracted is a text, and no template knows whether it stood in quotes.
-    if (value instanceof Part && value.from.startsWith('json:'))
-      notPlain('a value of an answer that keeps its type in JSON')
+    if (value instanceof Part && value.from.startsWith('json:')) return `{{json:${this.#slots.nameOf(value, true)}}}`
     const keepsType =
       value instanceof Part ? /^(status|duration)/.test(value.from) : value instanceof Draw || value instanceof Given
     return keepsType ? `{{json:${this.#name(value)}}}` : this.#text(value)

@@ -19,8 +19,12 @@ export class Slots {
   readonly #taken = new Set(TAKEN.split(' '))
   readonly #names = new Map<object, Map<string, string>>()
 
-  /** What stands between the braces. */
-  nameOf(value: Value): string {
+  /**
+   * What stands between the braces.
+   *
+   * @param asJson whether a part of an answer is to keep its type
+   */
+  nameOf(value: Value, asJson = false): string {
     if (value instanceof Variable && !(value instanceof Derived)) return this.#variable(value)
     if (value instanceof Given && value.path === '__ITER') return 'iteration'
     if (value instanceof Draw && value.isWhole && value.span >= 1) {
@@ -37,8 +41,9 @@ export class Slots {
         .replace(/^\w+:/, '')
         .match(/[a-z][\w-]*/gi)
         ?.at(-1) ?? 'value'
-    const name = this.#name(step, from, word.replaceAll('-', '_').slice(0, 40))
-    step.extract = { ...(step.extract as Written), [name]: from }
+    const ending = asJson ? 'Json' : ''
+    const name = this.#name(step, ending + from, word.replaceAll('-', '_').slice(0, 40) + ending)
+    step.extract = { ...(step.extract as Written), [name]: asJson ? { from, asJson } : from }
     return this.ofSetup.has(step) ? `setup.${name}` : name
   }
 
