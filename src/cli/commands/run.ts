@@ -13,8 +13,8 @@ export const run = defineCommand({
   description:
     'A mesh of one: no network, no configuration, nothing kept without --store. Shows progress, prints the report, and tells by its exit code whether the thresholds hold. Ctrl-C stops the run gracefully.',
   positionals: [{ name: 'suite', describe: 'YAML or JSON file, - for stdin, or a script (.ts, .js)' }],
-  flags: [...OVERRIDE_FLAGS, ...SCRIPT_FLAGS, 'tasks', 'baseline', ...LOCAL_FLAGS],
-  typedFlags: [...OVERRIDE_FLAGS, ...SCRIPT_FLAGS, 'tag', 'baseline'],
+  flags: [...OVERRIDE_FLAGS, 'environment', ...SCRIPT_FLAGS, 'tasks', 'baseline', ...LOCAL_FLAGS],
+  typedFlags: [...OVERRIDE_FLAGS, 'environment', ...SCRIPT_FLAGS, 'tag', 'baseline'],
   examples: [
     ['vajra run suite.yaml', 'progress, then the summary'],
     ['vajra run suite.yaml --json > report.json', 'the report as JSON'],

@@ -15,6 +15,7 @@ export const submit = defineCommand({
   flags: [
     'follow',
     ...OVERRIDE_FLAGS,
+    'environment',
     ...SCRIPT_FLAGS,
     'tag',
     'baseline',
@@ -24,7 +25,7 @@ export const submit = defineCommand({
     ...ENDING_FLAGS,
     ...ASKING_FLAGS,
   ],
-  typedFlags: [...OVERRIDE_FLAGS, ...SCRIPT_FLAGS, 'tag', 'baseline'],
+  typedFlags: [...OVERRIDE_FLAGS, 'environment', ...SCRIPT_FLAGS, 'tag', 'baseline'],
   examples: [
     ['vajra submit suite.yaml', "prints the run's id"],
     ['vajra submit suite.yaml --follow', 'progress, then the summary'],

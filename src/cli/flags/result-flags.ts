@@ -60,7 +60,7 @@ export const RESULT_FLAGS = {
 
   // For `import`.
   into: pathFlag({ describe: 'write the suite to this new file', placeholder: 'FILE', shownDefault: 'stdout' }),
-  environment: textFlag({ describe: 'which of the environments of the file is taken', placeholder: 'NAME' }),
+  environment: textFlag({ describe: "which of the environments of another tool's file is taken", placeholder: 'NAME' }),
   static: choiceFlag({
     describe: 'pictures, styles, scripts and fonts of a recording: left out, or a group of each page',
     choices: ['leave', 'group'],

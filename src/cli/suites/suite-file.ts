@@ -8,13 +8,15 @@ import { textOfBytes } from '../../base/text-of-bytes.ts'
 import { isCodeFile } from '../../suite/contents/code-spec.ts'
 import type { ProcessContext } from '../process/process-context.ts'
 import { withDataFiles } from './data-files.ts'
+import { keptSecrets, refuseEnvironment, refuseTargetOfK6 } from './overrides/mistaken-flags.ts'
 import type { OverrideSettings } from './overrides/override-flags.ts'
 import { withOverrides } from './overrides/with-overrides.ts'
 import { placedAtFlags, refuseScriptFlags, type ScriptSettings } from './script-flags.ts'
 import { similarFileHint } from './similar-file.ts'
 
-/** What files of Artillery, HAR and Vegeta have, and hardly any suite: the importers are large. */
-const FOREIGN = /^config\s*:|"(?:config|log)"\s*:|^[A-Z]+ +https?:|^\{.*"(?:method|url)"|^[ -]*"?flow"?\s*:/m
+/** What files of other tools have, and hardly any suite: the importers are large. */
+const FOREIGN =
+  /^(?:config|openapi|swagger|_type)\s*:|"(?:config|log|info|_type)"\s*:|insomnia\.rest|<jmeterTestPlan|\bcurl\s|^[A-Z]+ +https?:|^\{.*"(?:method|url)"|^[ -]*"?flow"?\s*:/m
 
 /**
  * Reads a suite, puts into it what flags say, and takes along the data files that are to travel with it. `-` is stdin. What
@@ -26,12 +28,24 @@ const FOREIGN = /^config\s*:|"(?:config|log)"\s*:|^[A-Z]+ +https?:|^\{.*"(?:meth
  */
 export async function readSuiteFile(
   path: string,
-  settings: OverrideSettings & Partial<ScriptSettings>,
+  settings: OverrideSettings & Partial<ScriptSettings> & { readonly environment?: string | undefined },
   context: Pick<ProcessContext, 'readStdin' | 'environment' | 'stderr' | 'setVariable'>,
 ): Promise<SuiteSource> {
+  for (const warning of keptSecrets(settings.env)) context.stderr.write(`vajra: ${warning}\n`)
+  try {
+    const source = await sourceOf(path, settings, context)
+    if (settings.target !== undefined) refuseTargetOfK6(source)
+    return source
+  } catch (thrown) {
+    throw aboutFile(thrown, path)
+  }
+}
+
+async function sourceOf(...[path, settings, context]: Parameters<typeof readSuiteFile>): Promise<SuiteSource> {
+  const { environment } = settings
   if (isCodeFile(path)) {
-    const { scriptSuite } = await import('./script-suite.ts')
-    return scriptSuite(path, settings).catch((thrown: unknown) => Promise.reject(aboutFile(thrown, path)))
+    refuseEnvironment(environment)
+    return (await import('./script-suite.ts')).scriptSuite(path, settings)
   }
   refuseScriptFlags(settings)
   // A recording is larger than a suite may be.
@@ -41,13 +55,12 @@ export async function readSuiteFile(
       ? decode(await context.readStdin(), 'the suite on stdin')
       : decode(readBytes(path), path)
   const mayBeForeign = text === undefined || FOREIGN.test(text)
-  const foreign = mayBeForeign ? (await import('./importing/direct.ts')).directSuite(path, text, context) : undefined
+  const foreign = mayBeForeign
+    ? (await import('./importing/direct.ts')).directSuite(path, text, context, environment)
+    : undefined
+  if (foreign === undefined) refuseEnvironment(environment)
   const source = foreign ?? { text: text!, format: path.toLowerCase().endsWith('.json') ? 'json' : 'yaml' }
-  try {
-    return await withDataFiles(await withOverrides(source, settings, context), path)
-  } catch (thrown) {
-    throw aboutFile(thrown, path)
-  }
+  return withDataFiles(await withOverrides(source, settings, context), path)
 }
 
 function readBytes(path: string): Uint8Array {

@@ -31,7 +31,7 @@ export const ownImports: Plugin = {
     onResolve({ filter: /^k6(\/|$)|^https:\/\/jslib\.k6\.io/ }, ({ path }) =>
       refused(
         `${path} is a module of k6`,
-        'requests, checks and pauses are given to the script: export default defineScript(async ({ http, check, think }) => …); see docs/scripts.md',
+        'vajra import FILE --into suite.yaml takes a script of k6 as it is. In your own, requests, checks and pauses are given to the script: export default defineScript(async ({ http, check, think }) => …); see docs/scripts.md',
       ),
     )
     onResolve({ filter: /^(https?:)?\/\// }, ({ path }) =>

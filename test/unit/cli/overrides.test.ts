@@ -38,6 +38,36 @@ describe('flags that change a suite', () => {
     assert.match(stderr, expected)
   }
 
+  const counted = (load: string) =>
+    `name: a\ntarget: http://127.0.0.1:1\nscenarios: [{ name: a, load: { ${load} }, http: / }]\n`
+
+  it('let a duration take the place of one iteration, and of no other count', async () => {
+    const once = counted('users: 1, iterations: 1')
+    const loadOf = async (flags: string) => (await fired(once, flags.split(' '))).document.scenarios[0].load
+    assert.deepEqual(await loadOf('--users 2 --duration 2s'), { users: 2, duration: '2s' })
+    assert.deepEqual(await loadOf('--duration 2s'), { users: 1, duration: '2s' })
+    const { document, stderr } = await fired(counted('users: 1, iterations: 1000'), ['--users=2', '--duration=2s'])
+    assert.equal(document.scenarios[0].load.iterations, 1000)
+    assert.match(stderr, /`iterations: 1000` still ends the load/)
+  })
+
+  const based = `name: a
+target: "{{env.BASE}}"
+env: [BASE=http://127.0.0.1:1/old]
+scenarios: [{ name: a, load: { users: 1, iterations: 1 }, http: "{{env.BASE}}/cart" }]
+`
+
+  it('give the target to the variable that it and the URLs are made of', async () => {
+    const { document } = await fired(based, ['--target', 'http://127.0.0.1:2/new/'])
+    assert.equal(document.scenarios[0].http, 'http://127.0.0.1:2/new/cart')
+    await refused(based, ['--target', 'http://127.0.0.1:2', '-e', 'BASE=http://127.0.0.1:3'], /give -e BASE=/)
+  })
+
+  it('warn of a secret that would be kept', async () => {
+    const { stderr } = await fired(based, ['-e', 'PASSWORD=hunter22', '-e', 'AUTHOR=ann'])
+    assert.deepEqual(stderr.match(/-e \w+ is kept/g), ['-e PASSWORD is kept'])
+  })
+
   it('leave it as it was written where they say nothing', async () => {
     const text = SUITE.replace('http://127.0.0.1:1/', '"http://127.0.0.1:1/{{env.REGION}}"').concat('env: [REGION]\n')
     assert.equal((await fired(text, [])).document, text)

@@ -12,7 +12,7 @@ import { aboutFile, readSuiteFile } from '../../suites/suite-file.ts'
 import { defineCommand } from '../command.ts'
 
 /** Of the flags that change a suite; its load plays no part. */
-const VALUE_FLAGS = ['env', 'target', 'trace', ...SCRIPT_VALUE_FLAGS] as const
+const VALUE_FLAGS = ['env', 'target', 'trace', 'environment', ...SCRIPT_VALUE_FLAGS] as const
 const NO_LOAD = { rate: undefined, users: undefined, duration: undefined }
 
 /** As `vajra run` calls its node. */

@@ -25,8 +25,8 @@ export const validate = defineCommand({
   description:
     'Tells every error at once, each with its place and what to do. Needs no node. With --preflight it fails when a check does, and not for warnings.',
   positionals: [{ name: 'suite', describe: 'YAML or JSON file, - for stdin, or a script (.ts, .js)' }],
-  flags: [...OVERRIDE_FLAGS, ...SCRIPT_FLAGS, 'tasks', 'plot', 'preflight', 'json', ...ASKING_FLAGS],
-  typedFlags: [...OVERRIDE_FLAGS, ...SCRIPT_FLAGS],
+  flags: [...OVERRIDE_FLAGS, 'environment', ...SCRIPT_FLAGS, 'tasks', 'plot', 'preflight', 'json', ...ASKING_FLAGS],
+  typedFlags: [...OVERRIDE_FLAGS, 'environment', ...SCRIPT_FLAGS],
   examples: [
     ['vajra validate suite.yaml', 'says how long it takes and how much it fires'],
     ['vajra validate suite.yaml --plot', 'draws the rate of each scenario, or its users, over time'],

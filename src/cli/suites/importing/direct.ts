@@ -7,6 +7,7 @@ import { printable } from '../../../outputs/terminal/style.ts'
 import { importerOf, importSuite } from '../../../reading/importing/import-suite.ts'
 import { mapOf } from '../../../suite/notation/raw.ts'
 import type { ProcessContext } from '../../process/process-context.ts'
+import { refuseEnvironment } from '../overrides/mistaken-flags.ts'
 import { foreignOf, readForeign, surroundingsOf } from './foreign-files.ts'
 import { importedText } from './told.ts'
 
@@ -23,13 +24,15 @@ export function directSuite(
   path: string,
   text: string | undefined,
   context: Pick<ProcessContext, 'stderr' | 'setVariable'>,
+  environment?: string,
 ): SuiteSource | undefined {
   const file = text === undefined ? readForeign(path) : foreignOf(path === '-' ? '' : path, Buffer.from(text))
   const importer = text === undefined ? undefined : importerOf(file)
   const format = text === undefined ? 'har' : importer?.name
   if (format === undefined) return undefined
+  // Of the others, only Artillery has scenarios.
+  if (format !== 'artillery' && mapOf(file.data).scenarios !== undefined) return undefined
   if (!DIRECT.includes(format)) {
-    if (mapOf(file.data).scenarios !== undefined) return undefined
     throw new VajraError(
       'OPTION_INVALID',
       `${path} is no suite (${importer?.title}), and needs a look before it is run`,
@@ -38,9 +41,15 @@ export function directSuite(
       },
     )
   }
-  const imported = importSuite(file, { format, ownPrefix: 'IMPORTED_', ...surroundingsOf(file, dirname(path)) })
+  if (format !== 'artillery') refuseEnvironment(environment)
+  const imported = importSuite(file, {
+    format,
+    environment,
+    ownPrefix: 'IMPORTED_',
+    ...surroundingsOf(file, dirname(path)),
+  })
   context.stderr.write(importedText(imported))
-  if (imported.leftOut.some((one) => /--(environment|own-host|static)\b/.test(one.text)))
+  if (imported.leftOut.some((one) => /--(own-host|static)\b/.test(one.text)))
     context.stderr.write(`These flags are of: vajra import ${printable(path)} --into suite.yaml\n`)
   if (imported.problems.length > 0) {
     const problems = imported.problems.map(({ line: _, column: __, ...problem }) => problem)

@@ -1,7 +1,7 @@
 /** Another load for scenarios of a suite, from `--rate`, `--users` and `--duration`. */
 
 import { isSteered, lengthOf } from '../../../suite/load/written/load-rules.ts'
-import { isMap, type RawMap } from '../../../suite/notation/raw.ts'
+import { isMap, mapOf, type RawMap } from '../../../suite/notation/raw.ts'
 import { formatPath, show } from '../../../suite/notation/show.ts'
 import { closest } from '../../../suite/notation/suggest.ts'
 import type { PerScenario } from '../../flags/per-scenario.ts'
@@ -28,9 +28,15 @@ const EXAMPLES = { rate: '800/s', users: '50', duration: '1m' } as const
  * The document with the loads that flags give.
  *
  * @param written gets the places that they have written
+ * @param notices gets what the flags have left as it was, against what one would think
  * @throws VajraError OPTION_INVALID for a scenario that is not there, or where the flags do not say which
  */
-export function writeLoads(document: RawMap, settings: OverrideSettings, written: WrittenPlaces): RawMap {
+export function writeLoads(
+  document: RawMap,
+  settings: OverrideSettings,
+  written: WrittenPlaces,
+  notices: string[] = [],
+): RawMap {
   const { scenarios } = document
   if (!Array.isArray(scenarios) || FLAGS.every((flag) => settings[flag] === undefined)) return document
   const given = new Map<number, Given>()
@@ -47,7 +53,9 @@ export function writeLoads(document: RawMap, settings: OverrideSettings, written
       for (const flag of FLAGS) {
         if (own[flag] !== undefined) written.set(formatPath(['scenarios', index, 'load', flag]), `flag --${flag}`)
       }
-      return changedScenario(scenario, scenario.load, own)
+      const changed = changedScenario(scenario, withoutOnce(scenario.load, own), own)
+      notices.push(...countNotices(changed, own))
+      return changed
     }),
   }
 }
@@ -74,6 +82,22 @@ function placed<T>(
     const hint = near === undefined ? `it has: ${names.slice(0, 10).join(', ')}` : `did you mean ${near}?`
     throw optionError([{ path, message: `the suite has no scenario ${show(name)}`, hint }])
   })
+}
+
+/** One iteration of one user is what stands for no load at all. Any other count is a bound that its author has set. */
+function withoutOnce(load: RawMap, { duration }: Given): RawMap {
+  const { iterations, iterationsPerUser, ...rest } = load
+  return duration !== undefined && load.users === 1 && (iterations ?? iterationsPerUser) === 1 ? rest : load
+}
+
+function countNotices({ name, load }: RawMap, { users = 0, duration }: Given): string[] {
+  const { iterations, iterationsPerUser } = mapOf(load)
+  const [key, count] = iterations === undefined ? ['iterationsPerUser', iterationsPerUser] : ['iterations', iterations]
+  if (count === undefined || (duration === undefined && !(Number(iterations) < users))) return []
+  const flag = duration === undefined ? '--users' : '--duration'
+  return [
+    `\`${key}: ${count}\` still ends the load of scenario ${name}, whatever ${flag} says: take it out of the suite, or give --rate with --duration`,
+  ]
 }
 
 /** The scenario with another load; what does not go with that is left out. */

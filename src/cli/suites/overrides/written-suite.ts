@@ -40,7 +40,8 @@ export function writeOverrides(
   if (!read.ok || !isMap(read.value)) return { source, notices: [] }
   const before = read.value
   const written: WrittenPlaces = new Map()
-  const given: Values = new Map(settings.env)
+  const ofTarget = valueOfTarget(before, settings)
+  const given: Values = new Map([...ofTarget, ...settings.env])
   if (settings.target !== undefined) written.set('target', 'flag --target')
   const target = settings.target ?? before.target
   const filled = filledTarget(target, before.env, given, environment)
@@ -48,8 +49,9 @@ export function writeOverrides(
   const hasTarget = target !== undefined
   const addresses = writeAddresses(before, hasTarget, addressValue(before, hasTarget, known, environment))
   if (addresses.problems.length > 0) refuse(addresses.problems, written, source)
+  const notices = hasCode(before) ? [] : unusedValues(given, { ...before, target })
   const document: RawMap = {
-    ...writeLoads(addresses.document, settings, written),
+    ...writeLoads(addresses.document, settings, written, notices),
     ...(hasTarget && { target: filled.target }),
     ...writtenTracing(settings.trace, before.tracing),
     // One name has one value: what addresses have taken from here is what other templates get on the nodes.
@@ -58,19 +60,26 @@ export function writeOverrides(
       new Map([...known, ...addresses.values]),
     ),
   }
-  const notices = hasCode(before) ? [] : unusedValues(given, { ...before, target })
   if (exactJson(document) === exactJson(before)) return { source, notices }
   const changed: SuiteSource = { ...source, text: laidOutAs(document, source.text), format: 'json' }
   const parsed = parsePresuming(changed)
   if (!parsed.ok) refuse(parsed.problems, written, source)
   if (settings.target === undefined) return { source: changed, notices }
-  if (!hasCode(document)) refuseUselessTarget(document)
+  if (!hasCode(document) && ofTarget.size === 0) refuseUselessTarget(document, [...addresses.values.keys()])
   return { source: changed, notices: [...notices, ...otherTargets(parsed.suite, String(filled.target))] }
 }
 
 /** Which values and URLs a script uses, nobody knows before it runs. */
 function hasCode({ scenarios }: RawMap): boolean {
   return Array.isArray(scenarios) && scenarios.some((one: unknown) => isMap(one) && one[CODE_TASK] !== undefined)
+}
+
+/** Where URLs begin with the variable that is all of the target, `--target` is the value of that, unless `-e` gives one. */
+function valueOfTarget(document: RawMap, { target, env }: OverrideSettings): Values {
+  const name = /^\{\{\s*env\.(\w+)\s*\}\}$/.exec(String(document.target))?.[1]
+  if (name === undefined || target === undefined || target.includes('{{') || new Map(env).has(name)) return new Map()
+  const value = target.replace(/\/$/, '')
+  return writeAddresses(document, true, (one) => (one === name ? value : undefined)).values
 }
 
 /** The target with values in the place of `{{env.NAME}}`. What else is in braces is left for the check of the suite. */
@@ -146,7 +155,7 @@ function writtenEnvironment(document: RawMap, values: Values): unknown {
 }
 
 /** Values that nothing names: mostly a slip of the pen. */
-function unusedValues(given: Values, document: RawMap): readonly string[] {
+function unusedValues(given: Values, document: RawMap): string[] {
   const named = [...namesIn(document)].flatMap((name) => /^env\.(.+)$/.exec(name)?.[1] ?? [])
   const known = [...new Set([...named, ...entriesOf(document.env).map(({ name }) => name)])]
   return [...given.keys()]
@@ -183,9 +192,12 @@ function otherTargets(suite: Suite, target: string): readonly string[] {
 }
 
 /** A target that no URL is relative to: the load would go where the suite says, and not where the user does. */
-function refuseUselessTarget({ target: _, ...others }: RawMap): void {
+function refuseUselessTarget({ target: _, ...others }: RawMap, variables: readonly string[]): void {
   if (!parseSuite({ text: exactJson(others), format: 'json' }).ok) return
   const message = 'the suite has whole URLs only, which lead where they say'
-  const hint = 'write them as paths in the suite, such as /products'
+  const hint =
+    variables.length === 0
+      ? 'write them as paths in the suite, such as /products'
+      : `in place of --target, give ${variables.map((name) => `-e ${name}=…`).join(' or ')}`
   throw optionError([{ path: 'flag --target', message, hint }])
 }
