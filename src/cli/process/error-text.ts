@@ -26,7 +26,7 @@ export function problemLines({ path, message, hint, line, column }: Problem): re
   // A message about a key begins with it, as the path ends.
   const key = `${path.split('.').at(-1)}: `
   const what = message.startsWith(key) ? message.slice(key.length) : message
-  const place = line === undefined ? '' : ` (line ${line}, column ${column})`
+  const place = line === undefined ? '' : ` (line ${line}${column === undefined ? '' : `, column ${column}`})`
   const lines = [printable(`  ${path === '' ? '' : `${path}${place}: `}${what}`)]
   if (hint !== undefined) lines.push(printable(`    hint: ${hint}`))
   return lines
