@@ -7,6 +7,7 @@ import { pathToFileURL } from 'node:url'
 import type { Locator } from 'playwright-core'
 import type { OverviewDocument } from '../../src/metrics/documents/overview-document.ts'
 import type { Report, Totals } from '../../src/metrics/documents/report-document.ts'
+import type { StandsOut } from '../../src/metrics/documents/stands-out-document.ts'
 import { formatCount, formatMs, formatRate } from '../../src/suite/notation/format.ts'
 import { assertAccessible, assertFitsPhone, screenshots, useStage } from './support/stage.ts'
 
@@ -98,6 +99,20 @@ describe('the report in one file', function () {
     await screenshots(page, 'one-file-span')
     assert.deepEqual(text('part.hlog').match(/^\d+/gm), ['1', '2'])
     assert.match(text('part.hgrm'), new RegExp(`Total count += +${part.totals.succeeded + part.totals.failed}\\]`))
+  })
+
+  it('lists what stands out, marks it, and shows its step on a click', async () => {
+    const steps = [{ scenario: 'customer', step: 'browse', before: 10, after: 30 }]
+    const shift = { kind: 'slower', at: 2000, steps, stepCount: 1, steady: [], steadyCount: 0, meanwhile: [] } as const
+    const standsOut: StandsOut = { resolutionMs: 1000, shifts: [{ ...shift, message: 'it is slower' }], omitted: 0 }
+    assert.equal(whole.standsOut, undefined)
+    const told = text('whole.html').replace('"events":[', `"standsOut":${JSON.stringify(standsOut)},$&`)
+    files.set('told.html', stage.cluster.write('told.html', told))
+    const page = await fromDisk('told.html')
+    await page.getByRole('button', { name: 'From 0:02 on' }).click()
+    await page.locator('.stats', { hasText: formatMs(browsing(whole).latency.p50) }).waitFor()
+    await page.getByRole('button', { name: /at 0:02$/ }).click()
+    await page.getByText('From 0:02 on it is slower.').waitFor()
   })
 
   it("is readable under Jenkins' policy", async () => {

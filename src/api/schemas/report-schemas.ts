@@ -2,6 +2,7 @@
 
 import { PACING_MODES } from '../../base/pacing.ts'
 import { DRIVER_NAMES } from '../../metrics/documents/report-document.ts'
+import { StandsOut, Traces } from './finding-schemas.ts'
 import {
   bootId,
   count,
@@ -17,7 +18,6 @@ import {
   type Schema,
   text,
 } from './schema-parts.ts'
-import { Traces } from './trace-schemas.ts'
 
 const tags: Schema = { type: 'object', additionalProperties: text }
 
@@ -251,9 +251,10 @@ const head = {
   thresholds: thresholdResults,
   traces: Traces,
   events: list(ref('RunEvent')),
+  standsOut: StandsOut,
 }
 
-const OPTIONAL = ['tags', 'span', 'setup', 'teardown', 'measures', 'traces']
+const OPTIONAL = ['tags', 'span', 'setup', 'teardown', 'measures', 'traces', 'standsOut']
 
 export const ReportHead = object(head, OPTIONAL)
 

@@ -9,6 +9,7 @@ import type { MeasureUnit } from '../../suite/contents/measure-units.ts'
 import { type BuiltinLanguage, builtinLanguages } from '../../tasks/built-in/languages.ts'
 import type { DriverOf } from '../../tasks/language.ts'
 import type { ChoreReport, LoadRevision } from './run-course.ts'
+import type { StandsOut } from './stands-out-document.ts'
 import type { CheckTotals, GroupReport, MeasureReport, Totals } from './totals.ts'
 import type { TracesReport } from './traces-document.ts'
 
@@ -249,6 +250,8 @@ export interface Report {
   /** Only of a suite with `tracing`. */
   readonly traces?: TracesReport
   readonly events: readonly RunEvent[]
+  /** When which steps changed; missing where none did. */
+  readonly standsOut?: StandsOut
   readonly timeline: readonly TimelinePoint[]
   /** SHA-256 (hex) of this document without the digest, in canonical JSON: equal on every node that holds the run. */
   readonly digest: string

@@ -21,6 +21,7 @@
 import { WINDOW_MS } from '../../base/clock.ts'
 import type { Suite } from '../../suite/contents/spec.ts'
 import type { Report, ReportHeader } from '../documents/report-document.ts'
+import { ShiftWatch } from '../shifts/shift-watch.ts'
 import { PlannedArrivals } from '../tallies/planned-arrivals.ts'
 import { Timeline } from '../tallies/timeline.ts'
 import { UserSeconds } from '../tallies/user-seconds.ts'
@@ -52,10 +53,12 @@ export function buildReport(header: ReportHeader, suite: Suite, seed: number, ba
 export class ReportBuilder {
   readonly #parts: HeadParts
   readonly #timeline: Timeline
+  readonly #shifts: ShiftWatch
 
   constructor(asked: ReportHeader, suite: Suite, seed: number) {
     const header = withinSpan(asked)
     this.#timeline = new Timeline(header.participants)
+    this.#shifts = new ShiftWatch(header, suite)
     this.#parts = {
       header,
       suite,
@@ -72,6 +75,7 @@ export class ReportBuilder {
     const requests = held.add(batch)
     if (requests === null) return
     this.#timeline.add(batch.sequence, requests)
+    this.#shifts.add(batch, requests)
     for (const window of requests) users[window.scenario]?.add(batch.sequence, window)
   }
 
@@ -79,7 +83,8 @@ export class ReportBuilder {
   build(): Report {
     const head = reportHead(this.#parts)
     const { from, to } = head.span ?? { from: 0, to: head.durationMs }
-    const report = { ...head, timeline: this.#timeline.points(Math.ceil(to / WINDOW_MS), from / WINDOW_MS) }
+    const timeline = this.#timeline.points(Math.ceil(to / WINDOW_MS), from / WINDOW_MS)
+    const report = { ...head, ...this.#shifts.report(head), timeline }
     return { ...report, digest: digestOf(report) }
   }
 }

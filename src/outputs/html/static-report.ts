@@ -8,6 +8,7 @@ import type { OverviewDocument, Verdict } from '../../metrics/documents/overview
 import type { SeriesDocument } from '../../metrics/documents/span-document.ts'
 import { formatCount } from '../../suite/notation/format.ts'
 import { hasEnded } from '../overview/standing.ts'
+import { standsOutTable } from '../overview/stands-out-table.ts'
 import {
   checksTable,
   errorsTable,
@@ -37,7 +38,7 @@ const MOST_ROWS = 200
 export function staticReport({ report, verdict, lines }: OverviewDocument, series: SeriesDocument): Markup {
   const sections = [
     html`<h1><font size="5">${breakable(report.suite)}</font></h1>${muted(factsOf(report).join(' · '))}${verdictBox(verdict)}`,
-    ...[thresholdsTable, stepsTable].flatMap((of) => table(of(report))),
+    ...[thresholdsTable, standsOutTable, stepsTable].flatMap((of) => table(of(report))),
     ...staticCharts(series, lines, hasEnded(report) ? report.durationMs : undefined),
     ...[errorsTable, checksTable, measuresTable].flatMap((of) => table(of(report))),
     ...traceTables(report).flatMap(table),

@@ -5,6 +5,7 @@ import type { ComparisonDocument, Difference } from '../../metrics/documents/com
 import type { ReportHead } from '../../metrics/documents/report-document.ts'
 import { formatCount, formatMs, formatPercent, formatRate } from '../../suite/notation/format.ts'
 import { hasEnded } from '../overview/standing.ts'
+import { standsOutTable } from '../overview/stands-out-table.ts'
 import {
   errorsTable,
   eventsTable,
@@ -46,6 +47,7 @@ export function renderMarkdown(report: ReportHead, comparison?: ComparisonDocume
       ),
       ...section(thresholdsTable(report), most),
       ...(comparison === undefined ? [] : comparisonBlocks(comparison, most)),
+      ...section(standsOutTable(report), most),
       ...section(stepsTable(report), most),
       ...section(errorsTable(report), most),
       ...traceTables(report).flatMap((one) => section(one, most)),

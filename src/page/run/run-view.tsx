@@ -8,6 +8,7 @@ import { usePolled } from '../parts/polling.ts'
 import { useTitle } from '../parts/router.ts'
 import { LoadControls } from './controls/load-controls.tsx'
 import { StopButton } from './controls/stop-button.tsx'
+import { StandsOut } from './over-time/stands-out.tsx'
 import { TimeCharts } from './over-time/time-charts.tsx'
 import { overviewPause } from './pace.ts'
 import type { RunData } from './run-data.ts'
@@ -85,6 +86,7 @@ function Selected(props: RunViewProps & { overview: OverviewDocument; failing: b
     return <Details span={figures.span} overview={overview} scope={{}} />
   return (
     <>
+      <StandsOut report={overview.report} onSelect={(wanted) => props.onSelect(onGrain(wanted))} />
       <SelectionBar
         report={overview.report}
         isLive={!overview.final && overview.report.status === 'running'}

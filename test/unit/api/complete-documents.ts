@@ -246,6 +246,19 @@ const REPORT: Complete<Report> = {
       message: 'it could not be judged',
     },
   ],
+  standsOut: {
+    resolutionMs: 1000,
+    omitted: 1,
+    shifts: [
+      {
+        ...{ kind: 'more-failures', at: 0, reachedAt: 1000, until: 2000, stepCount: 1, steadyCount: 1 },
+        steps: [{ scenario: 'shop', step: 'pay', before: 0, after: 0.5, error: 'http_5xx' }],
+        steady: [{ scenario: 'shop', step: 'cart' }],
+        message: '"pay" fails more often (0% → 50%, mostly http_5xx); "cart" does not',
+        meanwhile: [{ at: 0, kind: 'load', message: 'the load went from 10.0/s to 20.0/s' }],
+      },
+    ],
+  },
   traces: { sampled: 2, leftOut: 1, slowest: [TRACED], slowestSampled: [TRACED], failed: [TRACED] },
   events: [EVENT],
   timeline: [

@@ -4,6 +4,7 @@
  */
 
 import type { Report } from '../../../metrics/documents/report-document.ts'
+import { standsOutLines } from '../stands-out.ts'
 import { styleFor } from '../style.ts'
 import { coverageLines, eventLines } from './coverage.ts'
 import { measureLines } from './measures.ts'
@@ -31,6 +32,7 @@ export function renderSummary(report: Report, options: SummaryOptions): string {
     ...section(page, 'totals', totalsLines(page, report)),
     ...section(page, 'measures', measureLines(page, report)),
     ...section(page, 'scenarios', scenarioLines(page, report)),
+    ...section(page, 'what stands out', standsOutLines(page.style, page.width, report.standsOut)),
     ...section(page, 'traces', traceLines(page, report)),
     ...section(page, 'nodes', coverageLines(page, report)),
     ...section(page, 'events', eventLines(page, report)),

@@ -16,6 +16,7 @@ import { askedText } from '../tables/threshold-words.ts'
 import { concurrencyCurves, errorCurves, latencyCurves, rateCurves, statusCurves } from './curves.ts'
 import { MarkStrip } from './mark-strip.tsx'
 import { clustered, crossingOf, marksOf } from './marks.ts'
+import { shiftMarks } from './shift-places.ts'
 
 interface Props {
   readonly overview: OverviewDocument
@@ -38,6 +39,7 @@ export function TimeCharts(props: Props) {
   const endMs = hasEnded(overview.report) ? overview.report.durationMs : undefined
   // What has stopped a run may be told a moment after its last point.
   const marks = marksOf(overview.report)
+    .concat(shiftMarks(overview.report, selection))
     .concat(linesOf(props).flatMap((line) => crossingOf(overview.report.thresholds[line.index]!, line, series)))
     .filter(({ at }) => at >= from && at < (selection.to ?? Infinity))
     .map((mark) => ({ ...mark, at: Math.min(mark.at, to) }))

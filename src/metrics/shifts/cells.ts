@@ -1,0 +1,96 @@
+/**
+ * What is kept of each step over time: three whole numbers for each cell, so that the order of windows does not show. A cell is
+ * a second; in long runs, and those of many steps, it is several, so that memory has a bound.
+ */
+
+import { type RunMs, WINDOW_MS } from '../../base/clock.ts'
+import { BUCKET_COUNT, highestValue, lowestValue } from '../windows/bucket-layout.ts'
+import { decodeHistogram } from '../windows/histogram-codec.ts'
+import type { EncodedHistogram, Window } from '../windows/window.ts'
+import { log2 } from './change-points/logarithm.ts'
+
+/** Cells of one step, and of all together: these take 24 MB. */
+const MOST_CELLS = 3600
+const MOST_OF_ALL = 1_000_000
+
+/** Seconds of a cell; beyond the last, multiples of it. */
+const WIDTHS = [1, 2, 5, 10, 15, 30, 60]
+
+/** Logarithms are kept in these parts of a doubling. */
+const PARTS_OF_A_DOUBLING = 1024
+
+/** No latency in µs has a larger logarithm. */
+const MOST_DOUBLINGS = 32
+
+/** The cells of a stretch of a run. */
+export class Grid {
+  /** Sequences; `end` is not included. */
+  readonly first: number
+  readonly end: number
+  /** Seconds of a cell. */
+  readonly width: number
+  readonly length: number
+
+  /** @param steps how many there may be at most */
+  constructor(from: RunMs, to: RunMs, steps: number) {
+    this.first = Math.floor(from / WINDOW_MS)
+    this.end = Math.max(this.first, Math.ceil(to / WINDOW_MS))
+    const least = (this.end - this.first) / Math.min(MOST_CELLS, MOST_OF_ALL / steps)
+    this.width = WIDTHS.find((width) => width >= least) ?? Math.ceil(least / WIDTHS.at(-1)!) * WIDTHS.at(-1)!
+    this.length = Math.ceil((this.end - this.first) / this.width)
+  }
+
+  cellOf(sequence: number): number {
+    return Math.floor((sequence - this.first) / this.width)
+  }
+
+  startOf(cell: number): RunMs {
+    return (this.first + cell * this.width) * WINDOW_MS
+  }
+}
+
+export class Cells {
+  /** Successes, and the sum of the logarithms of their latencies in µs. */
+  readonly succeeded: Float64Array
+  readonly logarithms: Float64Array
+  readonly failed: Float64Array
+
+  constructor(length: number) {
+    this.succeeded = new Float64Array(length)
+    this.logarithms = new Float64Array(length)
+    this.failed = new Float64Array(length)
+  }
+
+  /** @throws VajraError `MESSAGE_INVALID` when a histogram is malformed */
+  add(cell: number, { counts, latency, failures }: Window): void {
+    this.failed[cell]! += counts.failed
+    if (counts.succeeded === 0) return
+    this.succeeded[cell]! += latency.count - (failures?.latency.count ?? 0)
+    this.logarithms[cell]! += logarithmsOf(latency) - (failures === undefined ? 0 : logarithmsOf(failures.latency))
+  }
+
+  /** The mean logarithm of a cell that has successes, to the base 2. Windows that contradict themselves cannot make it absurd. */
+  latencyOf(cell: number): number {
+    return Math.min(MOST_DOUBLINGS, Math.max(0, this.logarithms[cell]! / this.succeeded[cell]! / PARTS_OF_A_DOUBLING))
+  }
+
+  addSum(other: Cells): void {
+    for (const field of ['succeeded', 'logarithms', 'failed'] as const) {
+      for (const [cell, value] of other[field].entries()) this[field][cell]! += value
+    }
+  }
+}
+
+/** By bucket; 0 until it is needed. */
+const known = new Uint16Array(BUCKET_COUNT)
+
+function logarithmsOf(histogram: EncodedHistogram): number {
+  const { length, indexes, counts } = decodeHistogram(histogram)
+  let sum = 0
+  for (let at = 0; at < length; at++) {
+    const index = indexes[at]!
+    known[index] ||= Math.round(PARTS_OF_A_DOUBLING * log2(Math.max(1, (lowestValue(index) + highestValue(index)) / 2)))
+    sum += known[index]! * counts[at]!
+  }
+  return sum
+}

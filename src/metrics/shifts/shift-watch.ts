@@ -1,0 +1,81 @@
+/** Takes a run's windows as its report does, and says at the end what stands out. */
+
+import { WINDOW_MS } from '../../base/clock.ts'
+import type { Suite } from '../../suite/contents/spec.ts'
+import type { ReportHead, ReportHeader } from '../documents/report-document.ts'
+import { nameBounds, OTHER_NAME } from '../windows/code-names.ts'
+import { NamedSums } from '../windows/named-sums.ts'
+import type { Window, WindowBatch } from '../windows/window.ts'
+import { Cells, Grid } from './cells.ts'
+import { SaturatedSeconds } from './saturated-seconds.ts'
+import { standsOut } from './stands-out.ts'
+import type { WatchedStep } from './step-changes.ts'
+
+export class ShiftWatch {
+  readonly #header: ReportHeader
+  readonly #suite: Suite
+  readonly #grid: Grid
+  /** By scenario and step. The calls of code are told apart as its report does; any other step has one name. */
+  readonly #cells: readonly (readonly NamedSums<Cells>[])[]
+  readonly #saturated: SaturatedSeconds
+
+  constructor(header: ReportHeader, suite: Suite) {
+    const { span, durationMs, participants } = header
+    const bounds = nameBounds(suite)
+    const most = suite.scenarios
+      .flatMap(({ steps }) => steps)
+      .reduce((sum, { calls }) => sum + (calls ? bounds.names + bounds.watched.size + 1 : 1), 0)
+    const grid = new Grid(span?.from ?? 0, Math.min(durationMs, suite.durationMs, span?.to ?? durationMs), most)
+    this.#header = header
+    this.#suite = suite
+    this.#grid = grid
+    this.#cells = suite.scenarios.map(({ steps }) =>
+      steps.map(() => new NamedSums(() => new Cells(grid.length), bounds)),
+    )
+    this.#saturated = new SaturatedSeconds(participants, grid)
+  }
+
+  /**
+   * Adds a batch of the run, each once.
+   *
+   * @param requests what its windows say of requests
+   * @throws VajraError `MESSAGE_INVALID` when a histogram is malformed
+   */
+  add(batch: WindowBatch, requests: readonly Window[]): void {
+    const { sequence } = batch
+    const grid = this.#grid
+    const isWithin = sequence >= grid.first && sequence < grid.end
+    if (isWithin) this.#saturated.add({ ...batch, windows: requests })
+    for (const window of requests) {
+      const { steps, startMs, durationMs } = this.#suite.scenarios[window.scenario]!
+      // Also for no cell: the same names must find room as in the report.
+      const cells = this.#cells[window.scenario]![window.step]?.open(
+        (steps[window.step]!.calls && window.name) || OTHER_NAME,
+      )
+      // What is answered after the end of the load are the slow ones alone.
+      if (isWithin && sequence * WINDOW_MS < startMs + durationMs) cells?.add(grid.cellOf(sequence), window)
+    }
+  }
+
+  /** The field of the report; none where nothing stands out. */
+  report({ scenarios, events }: ReportHead): Pick<ReportHead, 'standsOut'> {
+    const steps = this.#suite.scenarios.flatMap(({ name: scenario, steps: own, startMs }, index) =>
+      own.flatMap(({ name, calls }, number) =>
+        this.#cells[index]![number]!.entries().flatMap(([call, cells]): WatchedStep[] => {
+          const step = calls ? call : name
+          const errors = scenarios[index]!.steps.find((one) => one.name === step)?.totals.errors
+          return errors === undefined ? [] : [{ scenario, step, cells, startMs, errors }]
+        }),
+      ),
+    )
+    const { revisions, durationMs } = this.#header
+    const found = standsOut(steps, this.#grid, {
+      suite: this.#suite,
+      saturated: this.#saturated,
+      events,
+      revisions,
+      durationMs,
+    })
+    return found === undefined ? {} : { standsOut: found }
+  }
+}

@@ -1,0 +1,59 @@
+/** Whether a step is known not to have changed when others did. That nothing was found in it does not say so: it may be too noisy. */
+
+import { type RunMs, WINDOW_MS } from '../../base/clock.ts'
+import type { Cells, Grid } from './cells.ts'
+import type { Stretch } from './change-points/series.ts'
+import type { StepChange } from './step-changes.ts'
+
+/** Cells on either side that are looked at. */
+const REACH = 30
+/** Of these so many must have a latency. */
+const FEWEST = 3
+/** Standard errors. */
+const SURE = 2
+/** In doublings: 15 %. */
+const SAME_LATENCY = 0.2
+
+/** @param change the largest of those that it is held against */
+export function isSteady(cells: Cells, grid: Grid, { kind, at, reachedAt, until, told, weight }: StepChange): boolean {
+  const cellAt = (time: RunMs) => grid.cellOf(time / WINDOW_MS)
+  const [from, to] = [cellAt(at), cellAt(reachedAt)]
+  // Of a slope, its own ends: nothing may lie beyond them.
+  const inner = Math.floor((to - from) / 10)
+  const old: Stretch = [Math.max(0, from - REACH), from + inner]
+  const young: Stretch = [to - inner, Math.min(to + REACH, until === undefined ? grid.length : cellAt(until))]
+  const isOfLatency = kind === 'slower' || kind === 'faster'
+  const [one, other] = [old, young].map((stretch) => (isOfLatency ? latencyIn : failuresIn)(cells, stretch))
+  if (one === undefined || other === undefined) return false
+  const difference = Math.abs(other.mean - one.mean)
+  const size = isOfLatency ? weight : Math.abs(told.after - told.before)
+  const same = isOfLatency ? SAME_LATENCY : Math.min(0.01, size / 4)
+  return difference < same && difference + SURE * Math.sqrt(one.variance + other.variance) < size
+}
+
+interface Estimate {
+  readonly mean: number
+  /** Of the mean. */
+  readonly variance: number
+}
+
+function latencyIn(cells: Cells, [from, to]: Stretch): Estimate | undefined {
+  const values: number[] = []
+  for (let cell = from; cell < to; cell++) {
+    if (cells.succeeded[cell]! > 0) values.push(cells.latencyOf(cell))
+  }
+  const { length } = values
+  if (length < FEWEST) return undefined
+  const mean = values.reduce((sum, value) => sum + value, 0) / length
+  return {
+    mean,
+    variance: values.reduce((sum, value) => sum + (value - mean) * (value - mean), 0) / (length - 1) / length,
+  }
+}
+
+function failuresIn({ succeeded, failed }: Cells, stretch: Stretch): Estimate | undefined {
+  const sumOf = (counts: Float64Array) => counts.subarray(...stretch).reduce((sum, count) => sum + count, 0)
+  const [bad, ended] = [sumOf(failed), sumOf(failed) + sumOf(succeeded)]
+  // One more than were seen: none of few requests says little.
+  return ended === 0 ? undefined : { mean: bad / ended, variance: (bad + 1) / (ended * ended) }
+}

@@ -1,0 +1,86 @@
+/** The changes of one step, in run time: a change that is taken back is one episode, and warming up is none. */
+
+import { type RunMs, WINDOW_MS } from '../../base/clock.ts'
+import type { NamedStep, ShiftedStep, ShiftKind } from '../documents/stands-out-document.ts'
+import type { Cells, Grid } from './cells.ts'
+import { changePointsIn } from './change-points/change-points.ts'
+import { type ChangePoint, isRise, type Stretch } from './change-points/series.ts'
+import { type FailureSignal, failureSignal, latencySignal, type Signal } from './signals.ts'
+import { isWarmingUp } from './warming-up.ts'
+
+/** A second can be named where no more cells than these lie between the old level and the new. */
+const UNSEEN_CELLS = 2
+
+export interface WatchedStep extends NamedStep {
+  readonly cells: Cells
+  /** Of its scenario. */
+  readonly startMs: RunMs
+  /** All its failures, by kind. */
+  readonly errors: Readonly<Record<string, number>>
+}
+
+export interface StepChange {
+  readonly step: WatchedStep
+  readonly told: ShiftedStep
+  readonly kind: ShiftKind
+  readonly at: RunMs
+  /** `at` for a sudden one. */
+  readonly reachedAt: RunMs
+  readonly until: RunMs | undefined
+  readonly weight: number
+}
+
+/** @param chance of a false one, for each of its two series */
+export function changesOf(step: WatchedStep, grid: Grid, chance: number): StepChange[] {
+  const latency = latencySignal(step.cells, grid, step.startMs)
+  const points = changePointsIn(latency, chance)
+  const [first] = points
+  const isWarming = first !== undefined && !isRise(first) && isWarmingUp(...timesOf(first, latency, grid), step.startMs)
+  const changes = episodesOf(step, latency, points.slice(isWarming ? 1 : 0), grid)
+  if (!step.cells.failed.some((count) => count > 0)) return changes
+  const failures = failureSignal(step.cells, grid)
+  return [...changes, ...episodesOf(step, failures, changePointsIn(failures, chance), grid)]
+}
+
+function episodesOf(
+  step: WatchedStep,
+  signal: Signal | FailureSignal,
+  points: readonly ChangePoint[],
+  grid: Grid,
+): StepChange[] {
+  const changes: StepChange[] = []
+  for (let index = 0; index < points.length; index++) {
+    const [point, next] = [points[index]!, points[index + 1]]
+    const { before, after } = point
+    const isUp = isRise(point)
+    const [at, reachedAt] = timesOf(point, signal, grid)
+    const isUndone = next !== undefined && isRise(next) !== isUp && signal.isBack(point, next.after)
+    const high: Stretch = isUp
+      ? [point.from, next?.to ?? signal.values.length]
+      : [points[index - 1]?.from ?? 0, point.to]
+    const error = 'failedIn' in signal ? mainError(step.errors, signal.failedIn(high)) : undefined
+    changes.push({
+      step,
+      told: { scenario: step.scenario, step: step.step, before, after, ...(error !== undefined && { error }) },
+      kind: signal.kinds[isUp ? 0 : 1],
+      at,
+      reachedAt,
+      until: isUndone ? timesOf(next, signal, grid)[1] : undefined,
+      weight: signal.weight(before, after),
+    })
+    if (isUndone) index++
+  }
+  return changes
+}
+
+/** From the end of the old level to the beginning of the new. Of a step that is seldom taken nobody knows when in between. */
+function timesOf({ from, to }: ChangePoint, { times }: Signal, { width }: Grid): [at: RunMs, reachedAt: RunMs] {
+  const [left, reached] = [times[from - 1]! + width * WINDOW_MS, times[to]!]
+  return from === to && reached - left <= UNSEEN_CELLS * width * WINDOW_MS ? [reached, reached] : [left, reached]
+}
+
+/** Kinds are known of the whole run only: one is certain where all others together are less than half of these failures. */
+function mainError(errors: WatchedStep['errors'], failed: number): string | undefined {
+  const all = Object.values(errors).reduce((sum, count) => sum + count, 0)
+  return Object.keys(errors).find((kind) => all - errors[kind]! < failed / 2)
+}
