@@ -5,7 +5,7 @@
 
 import { type RunMs, WINDOW_MS } from '../../base/clock.ts'
 import { BUCKET_COUNT, highestValue, lowestValue } from '../windows/bucket-layout.ts'
-import { decodeHistogram } from '../windows/histogram-codec.ts'
+import { decodeAgain } from '../windows/histogram-codec.ts'
 import type { EncodedHistogram, Window } from '../windows/window.ts'
 import { log2 } from './change-points/logarithm.ts'
 
@@ -61,7 +61,7 @@ export class Cells {
     this.failed = new Float64Array(length)
   }
 
-  /** @throws VajraError `MESSAGE_INVALID` when a histogram is malformed */
+  /** Of a window whose histograms have been checked. */
   add(cell: number, { counts, latency, failures }: Window): void {
     this.failed[cell]! += counts.failed
     if (counts.succeeded === 0) return
@@ -85,7 +85,7 @@ export class Cells {
 const known = new Uint16Array(BUCKET_COUNT)
 
 function logarithmsOf(histogram: EncodedHistogram): number {
-  const { length, indexes, counts } = decodeHistogram(histogram)
+  const { length, indexes, counts } = decodeAgain(histogram)
   let sum = 0
   for (let at = 0; at < length; at++) {
     const index = indexes[at]!

@@ -15,6 +15,9 @@ const LAG_MS = 2000
 /** A silent node is given up so long after it fell silent. */
 const LOSS_LAG_MS = 6000
 
+/** What comes later in a gradual change has not set it off. */
+const ONSET_MS = 10_000
+
 /** Loads that differ by a smaller part are the same. */
 const SAME_LOAD = 0.02
 
@@ -58,7 +61,12 @@ export class Meanwhile {
    */
   around(from: RunMs, to: RunMs, until = Infinity): Circumstance[] {
     const loads = this.#run.suite.scenarios.flatMap((_, scenario) => this.#load(scenario, from, to))
-    return [...this.#generator(from, to, until), ...loads.slice(0, 1), ...this.#nodes(from, to), ...loads.slice(1)]
+    return [
+      ...this.#generator(from, to, until),
+      ...loads.slice(0, 1),
+      ...this.#nodes(from, onsetOf(from, to)),
+      ...loads.slice(1),
+    ]
   }
 
   #nodes(from: RunMs, to: RunMs): Circumstance[] {
@@ -99,7 +107,8 @@ export class Meanwhile {
       // A change whose second is not known may still have come with a jump at one of its ends.
       return from === to ? [] : [...this.#load(scenario, from, from), ...this.#load(scenario, to, to)].slice(0, 1)
     }
-    return [{ at: Math.round(jump ?? from), kind: 'load', message: loadWords(suite, scenario, before, after) }]
+    const when = jump !== undefined ? '' : from === to ? 'around then ' : 'from then on '
+    return [{ at: Math.round(jump ?? from), kind: 'load', message: when + loadWords(suite, scenario, before, after) }]
   }
 
   /** Of the times at which a load jumps, the nearest. A change is seen in the second in which it comes, or in the next. */
@@ -122,6 +131,11 @@ export class Meanwhile {
     const revised = this.#run.revisions.findLast((one) => one.scenario === scenario && one.at <= at)
     return revised?.value ?? this.#profiles[scenario]!.rateAt(at - startMs)
   }
+}
+
+/** The end of a change's beginning. */
+export function onsetOf(from: RunMs, to: RunMs): RunMs {
+  return Math.min(to, from + ONSET_MS)
 }
 
 function differ(one: number, other: number): boolean {

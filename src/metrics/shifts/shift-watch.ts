@@ -36,10 +36,9 @@ export class ShiftWatch {
   }
 
   /**
-   * Adds a batch of the run, each once.
+   * Adds a batch that the report has taken, and so has checked.
    *
    * @param requests what its windows say of requests
-   * @throws VajraError `MESSAGE_INVALID` when a histogram is malformed
    */
   add(batch: WindowBatch, requests: readonly Window[]): void {
     const { sequence } = batch

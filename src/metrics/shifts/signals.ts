@@ -8,8 +8,8 @@ import { type ChangePoint, meanOf, runningSums, type Series, type Stretch } from
 import { withoutSpikes } from './change-points/spikes.ts'
 import { coldPoints } from './warming-up.ts'
 
-/** What is told of latency: a factor and a difference in milliseconds, both at least. Noise that wanders is gradual too. */
-const SLOWER = { sudden: 1.3, gradual: 1.5, ms: 1 }
+/** What is told of latency: a factor and a difference in milliseconds, both at least. */
+const SLOWER = { clear: 1.3, vague: 1.5, ms: 1 }
 /** And of failures: a difference of their part, which is also so many times the part, or large by itself. */
 const FAILING = { part: 0.01, times: 2, large: 0.2 }
 
@@ -67,9 +67,9 @@ function latencyPoints(all: Cells, grid: Grid): { cells: number[]; means: Float6
   return { cells, means: Float64Array.from(means) }
 }
 
-function latenciesDiffer(one: number, other: number, isGradual = false): boolean {
+function latenciesDiffer(one: number, other: number, isVague = false): boolean {
   const [low, high] = [Math.min(one, other), Math.max(one, other)]
-  return high >= low * (isGradual ? SLOWER.gradual : SLOWER.sudden) && high - low >= SLOWER.ms
+  return high >= low * (isVague ? SLOWER.vague : SLOWER.clear) && high - low >= SLOWER.ms
 }
 
 export interface FailureSignal extends Signal {

@@ -3,7 +3,7 @@
 import { type RunMs, WINDOW_MS } from '../../base/clock.ts'
 import type { Circumstance, Shift, ShiftedStep, StandsOut } from '../documents/stands-out-document.ts'
 import type { Grid } from './cells.ts'
-import { Meanwhile, type RunCourse } from './meanwhile.ts'
+import { Meanwhile, onsetOf, type RunCourse } from './meanwhile.ts'
 import { isSteady } from './steady.ts'
 import { changesOf, type StepChange, type WatchedStep } from './step-changes.ts'
 import { briefWords, shiftWords } from './words.ts'
@@ -44,7 +44,7 @@ export function standsOut(
       steadyCount: steady.length,
     }
     const others = groups
-      .filter(([other]) => other.kind !== kind && overlap(other, largest, nearMs))
+      .filter(([other]) => other.kind !== kind && overlap(beginningOf(other), beginningOf(largest), nearMs))
       .map(
         (other): Circumstance => ({
           at: other[0].at,
@@ -55,10 +55,10 @@ export function standsOut(
     const atItsEnd =
       until === undefined ? [] : meanwhile.around(until, until).filter((one) => one.at > reachedAt + nearMs)
     return {
+      ...said,
       at,
       ...(reachedAt > at && { reachedAt }),
       ...(until !== undefined && { until }),
-      ...said,
       message: shiftWords(said, reachedAt === at, run.suite),
       meanwhile: [...meanwhile.around(at, reachedAt, until).slice(0, MOST.circumstances - 1), ...others, ...atItsEnd]
         .slice(0, MOST.circumstances)
@@ -99,7 +99,13 @@ function isTogether(one: StepChange, other: StepChange, nearMs: number): boolean
   return isNear('at') && isNear('reachedAt') && (one.until === other.until || isNear('until'))
 }
 
-function overlap(one: StepChange, other: StepChange, nearMs: number): boolean {
+type Passage = Pick<StepChange, 'at' | 'reachedAt'>
+
+function beginningOf({ at, reachedAt }: Passage): Passage {
+  return { at, reachedAt: onsetOf(at, reachedAt) }
+}
+
+function overlap(one: Passage, other: Passage, nearMs: number): boolean {
   return one.at <= other.reachedAt + nearMs && other.at <= one.reachedAt + nearMs
 }
 

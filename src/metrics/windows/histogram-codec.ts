@@ -88,7 +88,6 @@ const sparse = { length: 0, indexes: new Int32Array(BUCKET_COUNT), counts: new F
 
 /** Reads the bytes into {@link sparse}. Work is bounded by their number, whatever they say. */
 function readBuckets(data: Uint8Array): void {
-  checkHeader(data)
   const { indexes, counts } = sparse
   let length = 0
   let at = HEADER_BYTES
@@ -144,8 +143,15 @@ export function decodeHistogram(encoded: EncodedHistogram): SparseBuckets {
     return sparse
   }
   if (min > max || max > HIGHEST_MICROS) throw invalid('min and max are out of order or range')
+  checkHeader(data)
   readBuckets(data)
   checkAgreement(encoded)
+  return sparse
+}
+
+/** {@link decodeHistogram} of one that has been through it, in less than half the time. */
+export function decodeAgain({ data }: EncodedHistogram): SparseBuckets {
+  readBuckets(data)
   return sparse
 }
 

@@ -8,8 +8,8 @@ import { runningSums, type Series, type Stretch } from './series.ts'
 /** The strongest of a series; each costs a test. */
 const MOST_CANDIDATES = 48
 
-/** What a split must explain, in variances of a point: far less than a change must. */
-const LEAST_GAIN = 9
+/** What a split must explain, in variances of a point: less than a change must. */
+const LEAST_GAIN = 15
 
 export interface Split {
   readonly at: number

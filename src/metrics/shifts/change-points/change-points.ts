@@ -1,6 +1,6 @@
 /**
  * The changes of one series. Each candidate is judged between its neighbours; the weakest that fails is given up, which leaves
- * its neighbours more to be judged by, until all that are left hold. docs/internals/shifts.md has the method.
+ * its neighbours more to be judged by, until all that are left hold. docs/internals/measuring.md has the method.
  */
 
 import { bestSplit, candidatesIn } from './candidates.ts'
@@ -15,6 +15,9 @@ const TIMES_THE_SHORTER = 4
 
 /** What a gradual change needs beyond a sudden one, as -2 ln p: both of its ends were chosen to fit. */
 const FOR_GRADUAL = 8
+
+/** A level is brief that lasts less than so many times the shortest. */
+const BRIEF = 2
 
 interface Judged extends ChangePoint {
   /** Where a jump fits best. */
@@ -33,9 +36,7 @@ export function changePointsIn(series: Series, chance: number): ChangePoint[] {
   // Bonferroni: every point might have been the place.
   const needed = 2 * ln(series.values.length / chance)
   const sums = runningSums(series.values)
-  const all = candidates.map(
-    (at): Judged => ({ at, from: at, to: at, before: 0, after: 0, room: [at, at], margin: 0, holds: false }),
-  )
+  const all = candidates.map((at) => unproven(at, 0))
   const judge = (index: number) => {
     const one = all[index]
     if (one !== undefined)
@@ -52,6 +53,10 @@ export function changePointsIn(series: Series, chance: number): ChangePoint[] {
     }
   }
   return joined(all, series.shortest)
+}
+
+function unproven(at: number, margin: number): Judged {
+  return { at, from: at, to: at, before: 0, after: 0, room: [at, at], margin, holds: false }
 }
 
 /** The weaker of the first two that are one slope; -1 where there are none. */
@@ -85,7 +90,9 @@ function roomOf({ values, shortest }: Series, former: Judged | undefined, { at }
 function judged(series: Series, sums: Float64Array, room: Stretch, needed: number): Judged {
   const [first, last] = room
   const { shortest } = series
-  const { at } = bestSplit(sums, room, shortest)
+  const { at, difference } = bestSplit(sums, room, shortest)
+  // Most end here, which saves their tests. The smallest go first.
+  if (Math.abs(difference) < series.least) return unproven(at, Math.abs(difference) - needed - FOR_GRADUAL - 1)
   const values = series.values.subarray(first, last)
   const { passage, drifts } = shapeOf(values, at - first)
   const [from, to] = [first + passage[0], first + passage[1]]
@@ -102,7 +109,8 @@ function judged(series: Series, sums: Float64Array, room: Stretch, needed: numbe
     tested < 0 && isGradual && isTowering(values, course) ? 0 : tested,
     (series.counted?.([first, at], [at, last]) ?? Infinity) - needed,
   )
-  return { at, from, to, before, after, room, margin, holds: margin >= 0 && series.differ(before, after, isGradual) }
+  const isVague = isGradual || Math.min(at - first, last - at) < BRIEF * shortest
+  return { at, from, to, before, after, room, margin, holds: margin >= 0 && series.differ(before, after, isVague) }
 }
 
 /** A curve is found as several slopes that follow each other, and is one change. */

@@ -12,8 +12,12 @@ export interface Series {
   readonly least: number
   /** What is told of a stretch: milliseconds, or a part. */
   level(stretch: Stretch): number
-  /** Whether two levels are far enough apart to be told. */
-  differ(one: number, other: number, isGradual?: boolean): boolean
+  /**
+   * Whether two levels are far enough apart to be told.
+   *
+   * @param isVague the change is gradual, or one of the levels brief: as noise is, too
+   */
+  differ(one: number, other: number, isVague: boolean): boolean
   /** What counts of requests say for a difference, as -2 ln p, where they have a say. */
   counted?(one: Stretch, other: Stretch): number
 }

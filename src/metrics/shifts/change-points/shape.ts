@@ -2,7 +2,7 @@
 
 import { LEAST_VARIANCE } from './evidence.ts'
 import { productOf, residuals, squaresOf } from './regression.ts'
-import { meanOf, runningSums, type Stretch } from './series.ts'
+import { meanOf, type Stretch } from './series.ts'
 
 /** These are sums of squares, in variances of the noise. A slope has more freedom, and may fit so much better by chance. */
 const SLOPE_BY_CHANCE = 10
@@ -80,7 +80,8 @@ function bestSlope(values: Float64Array, starts: readonly Stretch[]): Stretch {
       const gain = gainOf(first, last)
       if (gain > best.gain) Object.assign(best, { from: first, to: last, gain })
     }
-    for (let round = 0; round < ROUNDS; round++) {
+    for (let round = 0, known = -1; round < ROUNDS && best.gain > known; round++) {
+      known = best.gain
       for (let first = 1; first <= best.to; first++) attempt(first, best.to)
       for (let last = best.from; last < values.length; last++) attempt(best.from, last)
     }
@@ -94,8 +95,11 @@ function bestSlope(values: Float64Array, starts: readonly Stretch[]): Stretch {
 function slopeGains(values: Float64Array): (from: number, to: number) => number {
   const { length } = values
   const mean = meanOf(values, [0, length])
-  const sums = runningSums(values.map((value) => value - mean))
-  const moments = runningSums(values.map((value, at) => (value - mean) * at))
+  const [sums, moments] = [new Float64Array(length + 1), new Float64Array(length + 1)]
+  for (let at = 0; at < length; at++) {
+    sums[at + 1] = sums[at]! + values[at]! - mean
+    moments[at + 1] = moments[at]! + (values[at]! - mean) * at
+  }
   return (from, to) => {
     const points = to - from
     const within = (moments[to]! - moments[from]! - (from - 1) * (sums[to]! - sums[from]!)) / (points + 1)

@@ -2,6 +2,7 @@
 
 import type { ReportHead } from '../../../metrics/documents/report-document.ts'
 import type { Selection } from '../../../metrics/documents/span-document.ts'
+import type { Shift } from '../../../metrics/documents/stands-out-document.ts'
 import { isWorse, omittedWords, whenWords } from '../../../metrics/shifts/words.ts'
 import { clock } from '../../charts/axes.ts'
 import { Card, ToneIcon } from '../../parts/blocks.tsx'
@@ -10,6 +11,12 @@ import { selectionAround } from './shift-places.ts'
 export function StandsOut({ report, onSelect }: { report: ReportHead; onSelect: (selection: Selection) => void }) {
   const { standsOut } = report
   if (standsOut === undefined) return null
+  const show = (shift: Shift, button: HTMLElement) => {
+    onSelect(selectionAround(shift, report))
+    // Below a long list the charts would change unseen.
+    const { bottom } = button.closest('.card')!.getBoundingClientRect()
+    if (bottom > innerHeight / 2) scrollBy({ top: bottom })
+  }
   return (
     <Card title="What stands out">
       <ul class="run-list run-shifts">
@@ -17,7 +24,7 @@ export function StandsOut({ report, onSelect }: { report: ReportHead; onSelect: 
           <li key={index}>
             <ToneIcon tone={isWorse(shift) ? 'amber' : 'green'} />
             <div>
-              <button type="button" title="Show this time" onClick={() => onSelect(selectionAround(shift, report))}>
+              <button type="button" title="Show this time" onClick={({ currentTarget }) => show(shift, currentTarget)}>
                 {whenWords(shift, standsOut, clock).replace(/^./, (first) => first.toUpperCase())}
               </button>{' '}
               {shift.message}

@@ -31,9 +31,9 @@ describe('what happened at the time of a shift', () => {
       '39 the load went from 20.0/s to 50.0/s',
     ])
     assert.deepEqual(meanwhile(withLoad(SLOWER, [20, 20, 20], [70, 50, 50])), [])
-    assert.deepEqual(meanwhile(withLoad(SLOWER, [90, 0, 90])), ['40 the load went from 35.0/s to 42.0/s'])
+    assert.deepEqual(meanwhile(withLoad(SLOWER, [90, 0, 90])), ['40 around then the load went from 35.0/s to 42.0/s'])
     const gradual = withLoad(run({ factor: ofPay((second) => 1 + second / 20) }), [90, 0, 90])
-    assert.match(meanwhile(gradual).join(), /^\d+ the load went from [\d.]+\/s to [78][\d.]+\/s$/)
+    assert.match(meanwhile(gradual).join(), /^\d+ from then on the load went from [\d.]+\/s to [78][\d.]+\/s$/)
   })
 
   it('is the last one of many changes of the load', () => {
