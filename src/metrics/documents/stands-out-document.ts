@@ -7,6 +7,9 @@ export type ShiftKind = (typeof SHIFT_KINDS)[number]
 
 export const CIRCUMSTANCE_KINDS = ['load', 'node', 'generator', 'steps'] as const
 
+/** Shifts that are not told are counted up to here. */
+export const MOST_OMITTED = 100
+
 export interface NamedStep {
   readonly scenario: string
   readonly step: string
@@ -51,6 +54,6 @@ export interface StandsOut {
   readonly resolutionMs: number
   /** The largest, in the order of their times. */
   readonly shifts: readonly Shift[]
-  /** How many smaller ones there were. */
+  /** How many smaller ones there were, up to {@link MOST_OMITTED}. */
   readonly omitted: number
 }

@@ -81,10 +81,19 @@ export class ReportBuilder {
 
   /** The report of what was added. Call it once, last. */
   build(): Report {
+    const work = this.building()
+    for (;;) {
+      const { done, value } = work.next()
+      if (done) return value
+    }
+  }
+
+  /** {@link build} with pauses: looking through hundreds of steps of a long run may take seconds. */
+  *building(): Generator<void, Report> {
     const head = reportHead(this.#parts)
     const { from, to } = head.span ?? { from: 0, to: head.durationMs }
     const timeline = this.#timeline.points(Math.ceil(to / WINDOW_MS), from / WINDOW_MS)
-    const report = { ...head, ...this.#shifts.report(head), timeline }
+    const report = { ...head, ...(yield* this.#shifts.look(head)), timeline }
     return { ...report, digest: digestOf(report) }
   }
 }

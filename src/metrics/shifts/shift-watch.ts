@@ -9,7 +9,13 @@ import type { Window, WindowBatch } from '../windows/window.ts'
 import { Cells, Grid } from './cells.ts'
 import { SaturatedSeconds } from './saturated-seconds.ts'
 import { standsOut } from './stands-out.ts'
-import type { WatchedStep } from './step-changes.ts'
+import { changesOf, type StepChange, type WatchedStep } from './step-changes.ts'
+
+/** Of a false alarm in a run, shared among all its series. */
+const CHANCE = 0.05
+
+/** Between two pauses: some milliseconds, and some tens where they are full of changes. */
+const CELLS_AT_ONCE = 3600
 
 export class ShiftWatch {
   readonly #header: ReportHeader
@@ -56,9 +62,22 @@ export class ShiftWatch {
     }
   }
 
-  /** The field of the report; none where nothing stands out. */
-  report({ scenarios, events }: ReportHead): Pick<ReportHead, 'standsOut'> {
-    const steps = this.#suite.scenarios.flatMap(({ name: scenario, steps: own, startMs }, index) =>
+  /** Comes to the field of the report, or to none where nothing stands out; with pauses for a caller that must not block. */
+  *look(head: ReportHead): Generator<void, Pick<ReportHead, 'standsOut'>> {
+    const [steps, grid] = [this.#steps(head), this.#grid]
+    const changes: StepChange[] = []
+    for (const [index, step] of steps.entries()) {
+      changes.push(...changesOf(step, grid, CHANCE / (2 * steps.length)))
+      if ((index + 1) % Math.ceil(CELLS_AT_ONCE / grid.length) === 0) yield
+    }
+    if (changes.length === 0) return {}
+    const { revisions, durationMs } = this.#header
+    const run = { suite: this.#suite, saturated: this.#saturated, events: head.events, revisions, durationMs }
+    return { standsOut: standsOut(changes, steps, grid, run) }
+  }
+
+  #steps({ scenarios }: ReportHead): WatchedStep[] {
+    return this.#suite.scenarios.flatMap(({ name: scenario, steps: own, startMs }, index) =>
       own.flatMap(({ name, calls }, number) =>
         this.#cells[index]![number]!.entries().flatMap(([call, cells]): WatchedStep[] => {
           const step = calls ? call : name
@@ -67,14 +86,5 @@ export class ShiftWatch {
         }),
       ),
     )
-    const { revisions, durationMs } = this.#header
-    const found = standsOut(steps, this.#grid, {
-      suite: this.#suite,
-      saturated: this.#saturated,
-      events,
-      revisions,
-      durationMs,
-    })
-    return found === undefined ? {} : { standsOut: found }
   }
 }

@@ -1,15 +1,18 @@
 /** From the changes of all steps to the short list of a report: those of one time together, and the largest of these. */
 
 import { type RunMs, WINDOW_MS } from '../../base/clock.ts'
-import type { Circumstance, Shift, ShiftedStep, StandsOut } from '../documents/stands-out-document.ts'
+import {
+  type Circumstance,
+  MOST_OMITTED,
+  type Shift,
+  type ShiftedStep,
+  type StandsOut,
+} from '../documents/stands-out-document.ts'
 import type { Grid } from './cells.ts'
 import { Meanwhile, onsetOf, type RunCourse } from './meanwhile.ts'
 import { isSteady } from './steady.ts'
-import { changesOf, type StepChange, type WatchedStep } from './step-changes.ts'
+import type { StepChange, WatchedStep } from './step-changes.ts'
 import { briefWords, shiftWords } from './words.ts'
-
-/** Of a false alarm in a run, shared among all its series. */
-const CHANCE = 0.05
 
 const MOST = { shifts: 8, steps: 10, circumstances: 4 }
 
@@ -19,14 +22,13 @@ const TOGETHER_CELLS = 3
 /** The largest first: its times are those of all. */
 type Group = readonly [StepChange, ...StepChange[]]
 
-/** @param steps in the order of the report. Undefined where nothing stands out. */
+/** @param steps in the order of the report */
 export function standsOut(
+  changes: readonly StepChange[],
   steps: readonly WatchedStep[],
   grid: Grid,
   run: Omit<RunCourse, 'resolutionMs'>,
-): StandsOut | undefined {
-  const changes = steps.flatMap((step) => changesOf(step, grid, CHANCE / (2 * steps.length)))
-  if (changes.length === 0) return undefined
+): StandsOut {
   const resolutionMs = grid.width * WINDOW_MS
   const nearMs = TOGETHER_CELLS * resolutionMs
   const { groups, omitted } = grouped(changes, nearMs)
@@ -77,7 +79,7 @@ function grouped(changes: readonly StepChange[], nearMs: number): { groups: Grou
   const groups: Group[] = []
   let left = changes.toSorted((a, b) => b.weight - a.weight)
   let omitted = 0
-  while (left.length > 0) {
+  while (left.length > 0 && omitted < MOST_OMITTED) {
     const group = new Map<WatchedStep, StepChange>()
     const largest = left[0]!
     left = left.filter((one) => {

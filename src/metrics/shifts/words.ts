@@ -3,7 +3,14 @@
 import type { RunMs } from '../../base/clock.ts'
 import type { Suite } from '../../suite/contents/spec.ts'
 import { formatCount, formatMs, formatRate } from '../../suite/notation/format.ts'
-import type { NamedStep, Shift, ShiftedStep, ShiftKind, StandsOut } from '../documents/stands-out-document.ts'
+import {
+  MOST_OMITTED,
+  type NamedStep,
+  type Shift,
+  type ShiftedStep,
+  type ShiftKind,
+  type StandsOut,
+} from '../documents/stands-out-document.ts'
 
 /** Steps that a sentence names. */
 const NAMED = 3
@@ -29,7 +36,7 @@ export function isWorse({ kind }: Shift): boolean {
 export function omittedWords({ omitted }: StandsOut): string[] {
   if (omitted === 0) return []
   return [
-    `And ${formatCount(omitted)} smaller ${omitted === 1 ? 'one' : 'ones'}: the report of a part of the run tells more.`,
+    `And ${omitted < MOST_OMITTED ? omitted : 'many'} smaller ${omitted === 1 ? 'one' : 'ones'}: the report of a part of the run tells more.`,
   ]
 }
 

@@ -7,7 +7,7 @@ import { ReportBuilder } from '../../metrics/report/build-report.ts'
 import { withinSpan } from '../../metrics/report/report-span.ts'
 import { formatDuration } from '../../suite/notation/units.ts'
 import { seedOf } from '../firing/run-workers.ts'
-import { headerOf } from '../runs/report-maker.ts'
+import { builtInTurns, headerOf } from '../runs/report-maker.ts'
 import { isReported, type OverviewsParts } from './overviews.ts'
 import { storedSeconds } from './stored-seconds.ts'
 
@@ -41,7 +41,7 @@ export async function spanReport(
   const builder = new ReportBuilder(header, run.suite, seedOf(runId))
   const wanted = participants.map((one) => ({ bootId: one.bootId, from: one.firstSequence, to: one.lastSequence }))
   for await (const batch of storedSeconds(store, runId, wanted)) builder.add(batch)
-  const report = builder.build()
+  const report = await builtInTurns(builder)
   if (report.span?.to !== from) return report
   throw new VajraError('OPTION_INVALID', `run ${runId} has not come to ${formatDuration(from)} yet`, {
     hint: 'ask again later, or give `from` an earlier time',

@@ -43,7 +43,15 @@ export async function makeReport(store: StorePort, request: ReportRequest): Prom
     builder.add(decodeBatch(stored.bytes))
     if (++count % CHUNK === 0) await setImmediate()
   }
-  return builder.build()
+  return builtInTurns(builder)
+}
+
+/** The report of what a builder was given; lets the event loop run meanwhile. */
+export async function builtInTurns(builder: ReportBuilder): Promise<Report> {
+  for (const work = builder.building(); ; await setImmediate()) {
+    const { done, value } = work.next()
+    if (done) return value
+  }
 }
 
 /** What is said of a run with its suite is in its report. */

@@ -9,7 +9,7 @@ const SLOPE_BY_CHANCE = 10
 /** And so may two changes than one slope. */
 const STAIRS_BY_CHANCE = 14
 /** A jump must fit so much better than a line. */
-const BETTER_THAN_LINE = 3
+const BETTER_THAN_LINE = 7
 /** And add so much to a line that it stands on. */
 const ON_A_LINE = 30
 
