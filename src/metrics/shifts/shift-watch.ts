@@ -8,6 +8,7 @@ import { NamedSums } from '../windows/named-sums.ts'
 import type { Window, WindowBatch } from '../windows/window.ts'
 import { Cells, Grid } from './cells.ts'
 import { SaturatedSeconds } from './saturated-seconds.ts'
+import { sharedCourse } from './shared-course.ts'
 import { standsOut } from './stands-out.ts'
 import { changesOf, type StepChange, type WatchedStep } from './step-changes.ts'
 
@@ -65,9 +66,13 @@ export class ShiftWatch {
   /** Comes to the field of the report, or to none where nothing stands out; with pauses for a caller that must not block. */
   *look(head: ReportHead): Generator<void, Pick<ReportHead, 'standsOut'>> {
     const [steps, grid] = [this.#steps(head), this.#grid]
+    const shared = sharedCourse(
+      steps.map(({ cells }) => cells),
+      grid,
+    )
     const changes: StepChange[] = []
     for (const [index, step] of steps.entries()) {
-      changes.push(...changesOf(step, grid, CHANCE / (2 * steps.length)))
+      changes.push(...changesOf(step, grid, CHANCE / (3 * steps.length), shared))
       if ((index + 1) % Math.ceil(CELLS_AT_ONCE / grid.length) === 0) yield
     }
     if (changes.length === 0) return {}

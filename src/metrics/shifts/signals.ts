@@ -30,8 +30,13 @@ export interface Signal extends Series {
   isBack(change: ChangePoint, level: number): boolean
 }
 
+export interface LatencySignal extends Signal {
+  /** Its values less a course by cells. Its levels stay what was measured. */
+  without(course: Float64Array): Series
+}
+
 /** @param startMs of the step's scenario */
-export function latencySignal(all: Cells, grid: Grid, startMs: RunMs): Signal {
+export function latencySignal(all: Cells, grid: Grid, startMs: RunMs): LatencySignal {
   const { cells, means } = latencyPoints(all, grid)
   const reach = Math.ceil(SPIKE_SECONDS.latency / grid.width)
   const times = cells.map((cell) => grid.startOf(cell))
@@ -39,6 +44,10 @@ export function latencySignal(all: Cells, grid: Grid, startMs: RunMs): Signal {
   const values = withoutSpikes(means.subarray(cold), reach)
   return {
     kinds: ['slower', 'faster'],
+    without(course) {
+      const own = means.map((mean, at) => mean - course[cells[at]!]!)
+      return { ...this, values: withoutSpikes(own.subarray(cold), reach) }
+    },
     times: times.slice(cold),
     values,
     shortest: reach + 2,

@@ -4,12 +4,15 @@ import { type RunMs, WINDOW_MS } from '../../base/clock.ts'
 import type { NamedStep, ShiftedStep, ShiftKind } from '../documents/stands-out-document.ts'
 import type { Cells, Grid } from './cells.ts'
 import { changePointsIn } from './change-points/change-points.ts'
-import { type ChangePoint, isRise, type Stretch } from './change-points/series.ts'
-import { type FailureSignal, failureSignal, latencySignal, type Signal } from './signals.ts'
+import { type ChangePoint, isRise, meanOf, type Stretch } from './change-points/series.ts'
+import { type FailureSignal, failureSignal, type LatencySignal, latencySignal, type Signal } from './signals.ts'
 import { isWarmingUp } from './warming-up.ts'
 
 /** A second can be named where no more cells than these lie between the old level and the new. */
 const UNSEEN_CELLS = 2
+
+/** A jump that is this part of what looked gradual is told in its place. */
+const MOST_OF_A_SLOPE = 0.7
 
 export interface WatchedStep extends NamedStep {
   readonly cells: Cells
@@ -30,16 +33,35 @@ export interface StepChange {
   readonly weight: number
 }
 
-/** @param chance of a false one, for each of its two series */
-export function changesOf(step: WatchedStep, grid: Grid, chance: number): StepChange[] {
+/**
+ * @param chance of a false one, for each of its three series
+ * @param shared what the latencies of all steps do together
+ */
+export function changesOf(step: WatchedStep, grid: Grid, chance: number, shared?: Float64Array): StepChange[] {
   const latency = latencySignal(step.cells, grid, step.startMs)
-  const points = changePointsIn(latency, chance)
+  const points = latencyChanges(latency, chance, shared)
   const [first] = points
   const isWarming = first !== undefined && !isRise(first) && isWarmingUp(...timesOf(first, latency, grid), step.startMs)
   const changes = episodesOf(step, latency, points.slice(isWarming ? 1 : 0), grid)
   if (!step.cells.failed.some((count) => count > 0)) return changes
   const failures = failureSignal(step.cells, grid)
   return [...changes, ...episodesOf(step, failures, changePointsIn(failures, chance), grid)]
+}
+
+/** Where no second was found, a jump may yet show against the other steps. */
+function latencyChanges(latency: LatencySignal, chance: number, shared: Float64Array | undefined): ChangePoint[] {
+  const points = changePointsIn(latency, chance)
+  const isJump = ({ from, to }: ChangePoint) => from === to
+  if (shared === undefined || points.length > 1 || points.some(isJump)) return points
+  const own = latency.without(shared)
+  const risesAt = (at: number) =>
+    meanOf(own.values, [at, at + own.shortest]) > meanOf(own.values, [at - own.shortest, at])
+  const jumps = changePointsIn(own, chance).filter((one) => isJump(one) && risesAt(one.from) === isRise(one))
+  const [slope] = points
+  if (slope === undefined) return jumps
+  const weightOf = ({ before, after }: ChangePoint) => latency.weight(before, after)
+  const isIt = (one: ChangePoint) => isRise(one) === isRise(slope) && weightOf(one) >= MOST_OF_A_SLOPE * weightOf(slope)
+  return jumps.some(isIt) ? jumps : points
 }
 
 function episodesOf(

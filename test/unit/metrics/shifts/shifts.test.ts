@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict'
 import { NOISES, reportOf } from '../../../../bench/changes/made-up.ts'
+import { wander } from '../../../../bench/changes/noise.ts'
+import { seededRandom } from '../../../../src/base/random.ts'
 import { Grid } from '../../../../src/metrics/shifts/cells.ts'
 import { exp2, log2 } from '../../../../src/metrics/shifts/change-points/logarithm.ts'
 import { counts, encoded, window } from '../fixtures.ts'
@@ -27,6 +29,16 @@ describe('what stands out', () => {
     for (const noise of [NOISES['cold start'], NOISES.spikes, NOISES['heavy tails']]) {
       assert.deepEqual(told(run({ noise, factor: between(40, 90, 1.5) })), ['slower pay 40'])
     }
+  })
+
+  it('finds the jump of one step in noise that all share, and none in a step that alone stays', () => {
+    const steps = ['cart', 'pay', 'mail', 'home', 'list', 'item']
+    const busy = wander(seededRandom(2), 90, 0.2, 0.8)
+    const factor = (step: string, second: number) => busy[second]! * (step === 'pay' && second >= 40 ? 1.5 : 1)
+    assert.deepEqual(told(run({ steps: ['pay'], factor })), [])
+    assert.deepEqual(told(run({ steps, factor })), ['slower pay 40'])
+    const others = run({ steps, factor: (step, second) => (step !== 'pay' && second >= 40 ? 2 : 1) })
+    assert.deepEqual(told(others), ['slower cart,home,item,list,mail 40'])
   })
 
   it('tells several changes, an episode as one, and steps of one time together', () => {
