@@ -2,6 +2,7 @@
 
 import { PACING_MODES } from '../../base/pacing.ts'
 import { DRIVER_NAMES } from '../../metrics/documents/report-document.ts'
+import { StandsOut, Traces } from './finding-schemas.ts'
 import {
   bootId,
   count,
@@ -18,7 +19,6 @@ import {
   text,
 } from './parts/schema-parts.ts'
 import { Hold, Limit } from './steering-schemas.ts'
-import { Traces } from './trace-schemas.ts'
 
 const tags: Schema = { type: 'object', additionalProperties: text }
 
@@ -254,9 +254,10 @@ const head = {
   hold: Hold,
   traces: Traces,
   events: list(ref('RunEvent')),
+  standsOut: StandsOut,
 }
 
-const OPTIONAL = ['tags', 'span', 'setup', 'teardown', 'measures', 'limit', 'hold', 'traces']
+const OPTIONAL = ['tags', 'span', 'setup', 'teardown', 'measures', 'limit', 'hold', 'traces', 'standsOut']
 
 export const ReportHead = object(head, OPTIONAL)
 

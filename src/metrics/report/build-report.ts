@@ -21,6 +21,7 @@
 import { WINDOW_MS } from '../../base/clock.ts'
 import type { Suite } from '../../suite/contents/spec.ts'
 import type { Report, ReportHeader } from '../documents/report-document.ts'
+import { ShiftWatch } from '../shifts/shift-watch.ts'
 import { type Replay, replayOf } from '../steering/replay.ts'
 import { PlannedArrivals } from '../tallies/planned-arrivals.ts'
 import { Timeline } from '../tallies/timeline.ts'
@@ -54,11 +55,13 @@ export class ReportBuilder {
   readonly #parts: HeadParts
   readonly #timeline: Timeline
   readonly #steering: Replay | undefined
+  readonly #shifts: ShiftWatch
 
   constructor(asked: ReportHeader, suite: Suite, seed: number) {
     const header = withinSpan(asked)
     this.#timeline = new Timeline(header.participants)
     this.#steering = replayOf(header, suite, seed)
+    this.#shifts = new ShiftWatch(header, suite)
     this.#parts = {
       header,
       suite,
@@ -76,14 +79,25 @@ export class ReportBuilder {
     if (requests === null) return
     this.#steering?.add(batch)
     this.#timeline.add(batch.sequence, requests)
+    this.#shifts.add(batch, requests)
     for (const window of requests) users[window.scenario]?.add(batch.sequence, window)
   }
 
   /** The report of what was added. Call it once, last. */
   build(): Report {
+    const work = this.building()
+    for (;;) {
+      const { done, value } = work.next()
+      if (done) return value
+    }
+  }
+
+  /** {@link build} with pauses: looking through hundreds of steps of a long run may take seconds. */
+  *building(): Generator<void, Report> {
     const head = { ...reportHead(this.#parts), ...this.#steering?.report() }
     const { from, to } = head.span ?? { from: 0, to: head.durationMs }
-    const report = { ...head, timeline: this.#timeline.points(Math.ceil(to / WINDOW_MS), from / WINDOW_MS) }
+    const timeline = this.#timeline.points(Math.ceil(to / WINDOW_MS), from / WINDOW_MS)
+    const report = { ...head, ...(yield* this.#shifts.look(head)), timeline }
     return { ...report, digest: digestOf(report) }
   }
 }
