@@ -57,9 +57,9 @@ export function stepName(scenario: string, step: string): string {
 export function stepsTable({ totals, scenarios }: ReportHead): TextTable {
   const rows = scenarios.flatMap(({ name, totals: own, steps, iterations }) => [
     ...(scenarios.length > 1 && steps.length > 1 ? [totalsRow(name, own, true)] : []),
-    ...steps.map((step) =>
-      totalsRow(steps.length > 1 ? `${name} › ${step.name}` : stepName(name, step.name), step.totals),
-    ),
+    ...steps
+      .filter(({ redirectsOf, totals }) => redirectsOf === undefined || totals.sent > 0)
+      .map((step) => totalsRow(steps.length > 1 ? `${name} › ${step.name}` : stepName(name, step.name), step.totals)),
     ...(iterations === undefined ? [] : [totalsRow(`${name} (whole iterations)`, iterations)]),
   ])
   return {
