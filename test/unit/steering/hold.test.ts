@@ -65,6 +65,14 @@ describe('a value that is held', function () {
     assert.ok(play({ load: { hold: P95, duration: '2m' }, target }).report.hold!.rate!.last <= 5)
   })
 
+  it('goes down at once where what is too much is never answered', () => {
+    const limiter = TARGETS.limiter(() => 100)
+    const target = (now: number) => (limiter(now).ok ? { afterMs: 10, ok: true } : { afterMs: 30_000, ok: false })
+    const { course } = play({ load: { hold: P95, duration: '40s' }, target }).report.hold!
+    const over = course.findIndex(({ rate }) => rate > 150)
+    assert.ok(course[over + 1]!.rate < 105 && course[over + 1]!.at - course[over]!.at < 8000, JSON.stringify(course))
+  })
+
   it('has changes left at the end of a long run', () => {
     const target = TARGETS.bend((ms) => (Math.floor(ms / 30_000) % 2 === 0 ? 12 : 6))
     const { revisions } = play({ load: { hold: P95, duration: '3h' }, target })

@@ -105,6 +105,15 @@ describe('the search for a limit', function () {
     assertNear(search(slow, { until: 'failed<1%' }).limit.holds?.rate, 100)
   })
 
+  it('sees that a target which answers in bunches has recovered', () => {
+    const queue = targetOf('queue', 70)
+    const bunched: Answering = (now) => ({
+      afterMs: Math.ceil((now + queue(now).afterMs) / 3000) * 3000 - now,
+      ok: true,
+    })
+    assert.equal(search(bunched, { until: 'p(95)<5s' }).limit.outcome, 'found')
+  })
+
   it('takes no refusal for a quick answer, where only latencies are asked for', () => {
     const { limit } = search(targetOf('limiter', 100), { until: 'p(95)<200ms' })
     assert.ok(limit.holds!.rate < 110 && limit.broke?.threshold === 'failed<5%', JSON.stringify(limit))
@@ -154,6 +163,12 @@ describe('the search for a limit', function () {
       const { limit } = search(() => ({ afterMs: 4000, ok: true }), { until: 'failed<1%' }, { inFlight: 400 })
       assertNear(limit.holds?.rate, 100)
       assert.equal(limit.by, 'generator')
+    })
+
+    it('and blames the target where its queue has used up that room', () => {
+      const { limit } = search(targetOf('queue', 100), { until: 'p(95)<1s' }, { inFlight: 30 })
+      assertNear(limit.holds?.rate, 100)
+      assert.equal(limit.by, 'target')
     })
 
     it('and blames none that is a little late, or only beyond the limit', () => {

@@ -96,7 +96,8 @@ function beyondNoise(trials: readonly Trial[], { broke }: Bracket, finding: Find
 
 /** A bad moment of the target does not come twice at the same rate, last for a whole proof, or just where it was due. */
 function isConfirmed({ held: [low], broke: [high, next] }: Bracket, { precision, forMs }: Finding): boolean {
-  const isTwice = next !== undefined && next.rate <= high!.rate * (1 + 2 * precision)
+  const isTwice =
+    (high!.sure || high!.kind === 'proof') && next !== undefined && next.rate <= high!.rate * (1 + 2 * precision)
   return isTwice || high!.seconds * 1000 >= forMs || low?.isNear === true
 }
 

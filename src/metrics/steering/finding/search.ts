@@ -74,7 +74,7 @@ export class Search implements Pilot {
   /** Not while an earlier rate is worked off, nor before it is known how long an iteration takes. */
   #isSteady(second: SteeredSecond): boolean {
     const isFirst = this.#trials.length === 0
-    const isEarly = isFirst ? ended(second.iterations) === 0 : isDraining(second)
+    const isEarly = isFirst ? ended(second.iterations) === 0 : isDraining(second, this.lagMs)
     return !isEarly || this.#waited++ >= REST_SECONDS
   }
 
@@ -86,7 +86,10 @@ export class Search implements Pilot {
     if (trial === null) return
     this.#trials.push(trial)
     this.#next = nextAttempt(this.#trials, this.#finding)
-    if (trial.broke === null) this.lagMs = stretch.lagMs
+    if (trial.broke === null) {
+      this.lagMs = stretch.lagMs
+      stretch.usualMs = Math.min(stretch.usualMs, stretch.lagMs)
+    }
     if (trial.broke !== null || kind === 'proof') stretch.reset()
     const rest = trial.broke === null || trial.isNear || typeof this.#next === 'string' ? null : this.#restingRate()
     if (rest !== null) this.#next = { rate: allowedRate(rest, this.#finding), kind: 'rest' }
@@ -106,7 +109,7 @@ export class Search implements Pilot {
     stretch.add(second)
     const isBroken = stretch.growth > 0 || stretch.gauges.some((gauge) => gauge.isBroken)
     stretch.reset()
-    const isWell = ended(second.requests) > 0 && !isBroken && !isDraining(second)
+    const isWell = ended(second.requests) > 0 && !isBroken && !isDraining(second, this.lagMs)
     if (!isWell && ++this.#waited < REST_SECONDS) return
     const hasHeld = this.#trials.some(({ broke }) => broke === null)
     this.#next = isWell || !hasHeld ? nextAttempt(this.#trials, this.#finding) : 'unrecovered'

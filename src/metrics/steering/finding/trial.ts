@@ -84,7 +84,9 @@ function outcomeOf(stretch: Stretch, kind: TrialKind, longest: number): Outcome 
   if (isOver) return held
   if (kind === 'proof' || broken.length > 0 || !isCalm) return null
   const isFine = gauges.every((gauge) => (kind === 'climb' ? gauge.all > 0 : isSurelyKept(gauge)))
-  return isFine && seconds >= (kind === 'climb' ? CLIMB_SECONDS : FEWEST_SECONDS) ? held : null
+  // Among the many requests that a slow target has in flight, a queue takes longer to show.
+  const least = (kind === 'climb' ? CLIMB_SECONDS : FEWEST_SECONDS) + Math.floor(stretch.lagMs / 1000)
+  return isFine && seconds >= least ? held : null
 }
 
 const isSurelyKept = ({ isClear, bad, all }: Gauge): boolean => isClear || (bad === 0 && all > 0)

@@ -16,6 +16,9 @@ import { BAND, type Look, Stepping } from './stepping.ts'
 const ENOUGH = 10
 const LONGEST_LOOK = 20
 
+/** From this part on, requests that stay in flight though latencies are good are taken for lost. */
+const LOST = 0.05
+
 /** Changes that are left to `hold`: others may be made by hand. */
 const CHANGES = LIMITS.steeredRevisions - LIMITS.revisionsPerRun
 /** So many may be made at once, and the others come evenly with the time. The last of those at hand are for going down. */
@@ -126,8 +129,8 @@ function lookAt(stretch: Stretch): Look | null {
   const { seconds, worst } = stretch
   if (seconds < FEWEST_SECONDS) return null
   const isOver = seconds >= LONGEST_LOOK
-  // Where no answers come there is no latency to see, and no failure yet.
-  const isStuck = stretch.isFallingBehind && (worst.ratio === null || !worst.isTime)
+  // Of requests without an answer there is no latency to see, and no failure yet.
+  const isStuck = stretch.isFallingBehind && (!worst.isTime || ((worst.ratio ?? 0) <= 1 / 2 && stretch.growth > LOST))
   if (isStuck) return { ratio: Number.POSITIVE_INFINITY, overMs: 0, overPart: null, growth: stretch.growth, sent: null }
   if (worst.ratio === null) return null
   const isTold = (gauge: Gauge) => gauge.isClear || gauge.bad === 0 || gauge.all * gauge.allowed >= ENOUGH

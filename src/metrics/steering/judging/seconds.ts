@@ -125,7 +125,15 @@ function bySecond(planned: PlannedThreshold): PlannedThreshold {
 
 export const ended = ({ succeeded, failed }: Counts): number => succeeded + failed
 
-/** Whether more answers come than requests go: what waited is being worked off. */
-export function isDraining({ requests }: SteeredSecond): boolean {
-  return ended(requests) > 1.1 * requests.sent + 2
+/**
+ * Whether what waited is being worked off: more answers come than requests go, and more is left than a good rate has in flight.
+ *
+ * @param lagMs how long requests took at that
+ */
+export function isDraining({ requests, inFlight }: SteeredSecond, lagMs: number): boolean {
+  const isBunched =
+    lagMs >= WINDOW_MS &&
+    inFlight <= (requests.sent * lagMs) / WINDOW_MS &&
+    ended(requests) <= requests.sent * (1 + lagMs / WINDOW_MS)
+  return ended(requests) > 1.1 * requests.sent + 2 && !isBunched
 }

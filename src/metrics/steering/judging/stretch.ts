@@ -16,6 +16,9 @@ const UNSENT = 0.02
 /** From this part of a bound on, it is lateness that has broken it. */
 const LATE_PART = 0.25
 
+/** So many times its usual latency, a target has a queue. */
+const QUEUED = 3
+
 /** So many seconds are "lately". */
 const LAST = 3
 
@@ -37,6 +40,8 @@ class Sums {
 
 export class Stretch {
   readonly gauges: readonly Gauge[]
+  /** How long iterations take at a target that has no queue, in milliseconds; it outlasts a reset. */
+  usualMs = Number.POSITIVE_INFINITY
   readonly #lateness = Histogram.forTotals()
   #sums = new Sums()
 
@@ -140,7 +145,7 @@ export class Stretch {
   }
 
   get lagMs(): number {
-    return middleOf(this.#sums.last.map(({ lagMs }) => lagMs))
+    return middleOf(this.#sums.last.map(({ lagMs }) => lagMs).filter((ms) => ms > 0))
   }
 
   /** What a node lacked in most of the seconds, if anything. */
@@ -165,8 +170,9 @@ export class Stretch {
   blame(broken: Gauge | 'behind' | 'short'): GeneratorSign | undefined {
     const { exhausted, failed } = this.#sums
     const strain = this.#strain
-    // A target that stops answering uses up the files of any node, and its room for requests in flight.
-    const isOverrun = this.growth > 0 && strain === undefined
+    // A target that is slow to answer uses up the files of any node, and its room for requests in flight.
+    const isQueued = this.lagMs > QUEUED * this.usualMs + this.#lateMs(99) + LATE_MS
+    const isOverrun = (this.growth > 0 || isQueued) && strain === undefined
     if (2 * exhausted > failed && !isOverrun) return 'exhausted'
     if (broken === 'short') return isOverrun ? undefined : (strain ?? 'dropped')
     if (broken !== 'behind' && !broken.isTime) return this.isShort ? strain : undefined

@@ -95,6 +95,9 @@ export function limitNotes(limit: LimitReport, final = true): string[] {
     ...(final && outcome === 'unfinished'
       ? ['a search that was not stopped needs more time, or more rows of data, or a wider precision']
       : []),
+    ...(outcome === 'nothing' && trials[0]!.observed[0] !== null
+      ? ['a target that is slow at first needs a warmup']
+      : []),
     ...(final ? unjudged(limit) : []),
   ]
 }
