@@ -13,7 +13,7 @@ import { resultsSchema } from '../../../src/node/results/results-messages.ts'
 /** Everything that nodes say to each other, but for windows: to the core, and beside it. */
 const SCHEMAS = [messageSchema, preflightSchema, fileSchema, batchesSchema, resultsSchema, wordSchema]
 /** The version of today's messages, and a hash of what they and windows may have in them. */
-const MESSAGES = { version: 5, sha256: '3f711cd1351a8e44' }
+const MESSAGES = { version: 5, sha256: 'd1a0638ca39a7fd7' }
 /** What nodes say that are out there already. */
 const RELEASED = { version: 4, sha256: 'f2895dbcd4f2cee0' }
 

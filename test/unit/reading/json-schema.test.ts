@@ -42,7 +42,7 @@ describe('the JSON Schema of suites', () => {
 
   it('says that unknown keys are refused and which keys exclude each other', () => {
     assert.equal(at(schema).additionalProperties, false)
-    assert.equal((load.oneOf as unknown[]).length, 4)
+    assert.equal((load.oneOf as unknown[]).length, 6)
     assert.equal((at(load, 'properties', 'profile').oneOf as unknown[]).length, CURVE_NAMES.length)
   })
 

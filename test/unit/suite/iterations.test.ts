@@ -53,7 +53,7 @@ describe('a number of iterations in a load', () => {
       ['{ rate: 5/s, iterations: 5, duration: 3s }', 'iterations', /together with `rate` and `duration`/],
       ['{ rate: 5/s, iterations: 5, arrivals: poisson }', 'arrivals', /random number/],
       ['{ rate: 5/s, iterationsPerUser: 5 }', 'iterationsPerUser', /only `users` make/],
-      ['{ stages: [{ duration: 1s, users: 5 }], iterations: 4 }', 'iterations', /a course of stages/],
+      ['{ stages: [{ duration: 1s, users: 5 }], iterations: 4 }', 'iterations', /the course of the load/],
       ['{ rate: 1/h, iterations: 1000 }', undefined, /last 1000h/],
     ] as const) {
       const result = parse(load)
