@@ -88,9 +88,10 @@ function attemptAfter(trials: readonly Trial[], finding: Finding): Attempt | Lim
 /** A rate that should break beyond noise, for the upper end of the range that is told; null where one has, or was tried. */
 function beyondNoise(trials: readonly Trial[], { broke }: Bracket, finding: Finding): number | null {
   const high = broke[0]!.rate
-  const rate = allowedRate(high * stepOf(finding) ** 2, finding)
-  const isTold = broke.some((one) => one.sure && one.rate <= high * stepOf(finding) ** 5)
-  const isTried = trials.some((one) => one.rate >= rate && one.rate <= high * stepOf(finding) ** 5)
+  const rate = allowedRate(high * stepsOf(finding, 2), finding)
+  const farthest = high * stepsOf(finding, 5)
+  const isTold = broke.some((one) => one.sure && one.rate <= farthest)
+  const isTried = trials.some((one) => one.rate >= rate && one.rate <= farthest)
   return isTold || isTried || rate <= high ? null : rate
 }
 
@@ -101,14 +102,21 @@ function isConfirmed({ held: [low], broke: [high, next] }: Bracket, { precision,
   return isTwice || high!.seconds * 1000 >= forMs || low?.isNear === true
 }
 
-/** A step that closes the bracket, however rates are rounded. */
-const stepOf = ({ precision }: Finding): number => 1 + 0.8 * precision
+/**
+ * The factor of so many steps, of which one closes the bracket however rates are rounded. By multiplying: every node must come
+ * to the same bits, which `**` does not promise.
+ */
+function stepsOf(finding: Finding, count: number): number {
+  if (count === 0) return 1
+  const half = stepsOf(finding, Math.floor(count / 2))
+  return half * half * (count % 2 === 1 ? 1 + 0.8 * finding.precision : 1)
+}
 
 /** How far to go from a trial that was near the limit: one step, and twice as far each time that was too little. */
 function strideFrom(end: Trial, trials: readonly Trial[], finding: Finding): number | undefined {
   if (!end.isNear) return undefined
   const other = trials.findLastIndex((trial) => !trial.isNear || (trial.broke === null) !== (end.broke === null))
-  return stepOf(finding) ** (2 ** Math.max(0, trials.length - other - 2))
+  return stepsOf(finding, 1 << Math.min(30, Math.max(0, trials.length - other - 2)))
 }
 
 /** Null where the two ends are near enough. */
@@ -116,7 +124,7 @@ function closeIn(trials: readonly Trial[], { held, broke }: Bracket, finding: Fi
   const [low, high] = [held[0]!, broke[0]!]
   const isClosedBy = (rate: number) => high.rate <= rate * (1 + finding.precision)
   if (isClosedBy(low.rate)) return null
-  const step = stepOf(finding)
+  const step = stepsOf(finding, 1)
   const middle = Math.sqrt(low.rate * high.rate)
   const [up, down] = [strideFrom(low, trials, finding), strideFrom(high, trials, finding)]
   const done = capacityOf(trials) ?? trials.find((trial) => trial.done !== null && broke.includes(trial))?.done ?? 0
@@ -124,7 +132,7 @@ function closeIn(trials: readonly Trial[], { held, broke }: Bracket, finding: Fi
     ...(down === undefined ? [] : [Math.max(middle, high.rate / down)]),
     ...(up === undefined ? [] : [Math.min(middle, low.rate * up)]),
     // What an overloaded target still got done is often its limit: just below that, above, and with room for its queue.
-    ...[1, step, step ** 2, step ** 4, 0.95].map((factor) => 0.99 * done * factor),
+    ...[1, step, stepsOf(finding, 2), stepsOf(finding, 4), 0.95].map((factor) => 0.99 * done * factor),
   ]
   const isWorthIt = (rate: number) => rate > low.rate * Math.sqrt(step) && rate < high.rate / Math.sqrt(step)
   const rate = allowedRate(guesses.find(isWorthIt) ?? middle, finding)

@@ -5,6 +5,7 @@
  */
 
 import { criticalT, MANY_DEGREES } from '../../comparison/student.ts'
+import { round3 } from '../../windows/rounding.ts'
 
 /** Of being wrong where something is called clear. */
 const CHANCE = 0.05
@@ -14,9 +15,10 @@ export const FEWEST_SECONDS = 3
 
 const criticals: number[] = []
 
-function critical(degrees: number): number {
+/** Rounded as in a table: the last bits of a cosine may differ between machines, and every node must judge the same. */
+export function critical(degrees: number): number {
   const kept = Math.min(degrees, MANY_DEGREES)
-  criticals[kept] ??= criticalT(CHANCE, kept)
+  criticals[kept] ??= round3(criticalT(CHANCE, kept))
   return criticals[kept]
 }
 
