@@ -12,9 +12,10 @@ import type { LoadRevision } from '../documents/run-course.ts'
 import type { Layout, Stretch } from '../spans/layout.ts'
 import { type Part, rowOf } from '../spans/parts.ts'
 import type { Slice } from '../spans/slice.ts'
+import { ended } from '../windows/window.ts'
 import { blocksOf, measuredStretch } from './blocks.ts'
 import { notesOn, outcomeOf } from './conclusions.ts'
-import { type Block, differencesOf, ended } from './differences.ts'
+import { type Block, differencesOf } from './differences.ts'
 import { otherLoads } from './other-loads.ts'
 
 export interface RunToCompare {

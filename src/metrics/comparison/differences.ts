@@ -3,6 +3,7 @@
 import type { ComparedMetric, Difference, Doubt } from '../documents/comparison-document.ts'
 import type { Totals } from '../documents/totals.ts'
 import { mergeTimes, percentilesOf, type Times } from '../spans/times.ts'
+import { ended } from '../windows/window.ts'
 import { type Evidence, FEWEST_BLOCKS, intervalOf } from './interval.ts'
 
 /** Some seconds in a row of one step. */
@@ -200,10 +201,6 @@ const TINY = 0.001
 
 function log(value: number): number {
   return Math.log(Math.max(TINY, value))
-}
-
-export function ended({ succeeded, failed }: Pick<Block, 'succeeded' | 'failed'>): number {
-  return succeeded + failed
 }
 
 function both([before, after]: Sides, value: (side: Side) => number): [number, number] {

@@ -115,7 +115,7 @@ function operatorAtZero({ operator, baseline, value }: ThresholdExpression): Thr
 }
 
 /** What a condition compares with: one with a unit is put into that of the metric. */
-function valueIn({ value, unit: written, aggregation }: ThresholdExpression, unit: MeasureUnit | null): number {
+export function valueIn({ value, unit: written, aggregation }: ThresholdExpression, unit: MeasureUnit | null): number {
   if (unit === null || written === 'plain' || aggregation === 'count') return value
   // 7% is 7 of a metric in %, and not a hair more.
   return Number((value / unitNamed(unit).size).toPrecision(12))

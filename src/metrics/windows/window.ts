@@ -235,6 +235,10 @@ export function hasNames({ name, namedChecks, namedMeasured }: Window): boolean 
   return name !== undefined || namedChecks !== undefined || namedMeasured !== undefined
 }
 
+export function ended({ succeeded, failed }: Pick<Counts, 'succeeded' | 'failed'>): number {
+  return succeeded + failed
+}
+
 export function addCounts(a: Counts, b: Counts): Counts {
   return {
     scheduled: a.scheduled + b.scheduled,

@@ -2,8 +2,9 @@
 
 import type { Finding } from '../../../suite/contents/spec.ts'
 import type { LimitOutcome, SteeringCondition, SteeringReport } from '../../documents/steering-document.ts'
+import { ended } from '../../windows/window.ts'
 import { allowedRate, type Pilot, withUnit } from '../judging/pilot.ts'
-import { ended, isDraining, type SteeredSecond } from '../judging/seconds.ts'
+import { isDraining, type SteeredSecond } from '../judging/seconds.ts'
 import { Stretch } from '../judging/stretch.ts'
 import { bracketOf, nextAttempt } from './bracket.ts'
 import { limitReport } from './limit-report.ts'

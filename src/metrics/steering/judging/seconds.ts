@@ -8,7 +8,7 @@ import { hasBound, type PlannedThreshold, plannedThresholds, sourceOf } from '..
 import { ThresholdCounters, ThresholdTallies } from '../../thresholds/threshold-tallies.ts'
 import { Histogram } from '../../windows/histogram.ts'
 import { microsToMs } from '../../windows/rounding.ts'
-import type { Counts, WindowBatch } from '../../windows/window.ts'
+import { type Counts, ended, type WindowBatch } from '../../windows/window.ts'
 import { type Steered, thresholdOf } from '../written/conditions.ts'
 
 /** What one condition is about. */
@@ -122,8 +122,6 @@ function bySecond(planned: PlannedThreshold): PlannedThreshold {
   const lasting = { ...planned, expression: { ...planned.expression, forSeconds: 1 } }
   return { ...lasting, source: sourceOf(lasting) }
 }
-
-export const ended = ({ succeeded, failed }: Counts): number => succeeded + failed
 
 /**
  * Whether what waited is being worked off: more answers come than requests go, and more is left than a good rate has in flight.

@@ -5,9 +5,10 @@ import type { GeneratorSign } from '../../documents/steering-document.ts'
 import { BUSY_THOUSANDTHS, LATE_MS, STARVED_THOUSANDTHS } from '../../tallies/generator-tally.ts'
 import { Histogram } from '../../windows/histogram.ts'
 import { microsToMs } from '../../windows/rounding.ts'
+import { ended } from '../../windows/window.ts'
 import { Excess } from './excess.ts'
 import { Gauge } from './gauge.ts'
-import { ended, type SteeredSecond } from './seconds.ts'
+import type { SteeredSecond } from './seconds.ts'
 
 /** Parts of a second's requests that may stay without an answer, and of its arrivals that may stay unsent. */
 const UNANSWERED = 0.005

@@ -2,12 +2,12 @@
 
 import type { HoldReport } from '../../../metrics/documents/steering-document.ts'
 import { parseThresholdExpression } from '../../../metrics/thresholds/threshold.ts'
+import { valueIn } from '../../../metrics/thresholds/threshold-plan.ts'
 import { amountText } from '../../../metrics/thresholds/threshold-words.ts'
-import { unitNamed } from '../../../suite/contents/measure-units.ts'
 import { formatRate, formatRunTime } from '../../../suite/notation/format.ts'
-import { figureName } from './limit-words.ts'
+import { figureName, rangeText } from './limit-words.ts'
 
-/** `p(95) at 200ms: it was 196ms, with 1,400/s on average (1,100 … 1,620)`. */
+/** `p(95) at 200ms: from 34.0s on p(95) was 196ms, with 1,400/s on average (1,100 … 1,620)`. */
 export function holdSentence(hold: HoldReport): string {
   const { rate, reachedAt } = hold
   const conditions = hold.conditions.filter(({ implied, observed }) => !implied || (observed ?? 0) > 0)
@@ -22,8 +22,8 @@ export function holdSentence(hold: HoldReport): string {
     )
     .join(', ')
   if (reachedAt === null) return `${asked} was not reached: ${figures}, with up to ${formatRate(rate.max)}`
-  const range = `${formatRate(rate.min).slice(0, -2)} … ${formatRate(rate.max).slice(0, -2)}`
-  return `${asked}${isHeld(hold) ? '' : ' was not held'}: from ${formatRunTime(reachedAt)} on ${figures}, with ${formatRate(rate.mean)} on average (${range})`
+  const range = rangeText(rate.min, rate.max)
+  return `${asked}${isHeld(hold) ? '' : ' was not held'}: from ${formatRunTime(reachedAt)} on ${figures}, with ${formatRate(rate.mean)} on average ${range}`
 }
 
 /** Figures may be so far beyond their values, over all the time. */
@@ -31,13 +31,10 @@ const NEAR = 0.15
 
 /** Whether it was reached, and since then no figure was far beyond its value. */
 export function isHeld({ reachedAt, conditions }: HoldReport): boolean {
-  const isNear = ({ expression, metric, observed, unit }: HoldReport['conditions'][number]) => {
+  const isNear = ({ expression, observed, unit }: HoldReport['conditions'][number]) => {
     const parsed = parseThresholdExpression(expression)
     if ('error' in parsed || observed === null) return false
-    const value =
-      metric.startsWith('measure') && parsed.unit !== 'plain'
-        ? parsed.value / unitNamed(unit ?? null).size
-        : parsed.value
+    const value = valueIn(parsed, unit ?? null)
     return parsed.operator === '>' ? 1 - observed <= (1 + NEAR) * (1 - value) : observed <= (1 + NEAR) * value
   }
   return reachedAt !== null && conditions.every(isNear)

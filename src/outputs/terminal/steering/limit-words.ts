@@ -24,6 +24,12 @@ export function figureName({ text }: SteeringCondition): string {
   return text.replace(/ *[<>=]+[^<>=]*$| at [^ ]+( ?%)?$/, '')
 }
 
+/** Of rates, behind one that has the unit: `(1,400 … 1,460)`. */
+export function rangeText(low: number, high: number | null): string {
+  const bare = (rate: number) => formatRate(rate).replace('/s', '')
+  return `(${bare(low)} … ${high === null ? '?' : bare(high)})`
+}
+
 /** The answer: `holds 1,430/s (1,400 … 1,460); at 1,500/s p(95) went from 80ms to 420ms; nodes had room`. */
 export function limitSentence(limit: LimitReport, final = true): string {
   const { holds, broke, outcome, by } = limit
@@ -41,9 +47,7 @@ export function limitSentence(limit: LimitReport, final = true): string {
       ...after,
     ].join('; ')
   }
-  const bare = (value: number) => formatRate(value).slice(0, -2)
-  const range =
-    by === 'generator' ? 'at least' : `(${bare(holds.low)} … ${holds.high === null ? '?' : bare(holds.high)})`
+  const range = by === 'generator' ? 'at least' : rangeText(holds.low, holds.high)
   return [`holds ${rate} ${range}`, ...after].join('; ')
 }
 
