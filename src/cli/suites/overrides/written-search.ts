@@ -1,11 +1,9 @@
 /** A suite as `vajra limit` runs it: the load of one scenario is a search. */
 
 import type { SuiteSource } from '../../../api/ports/node-port.ts'
-import { type Problem, VajraError } from '../../../base/errors.ts'
 import { readCondition } from '../../../metrics/steering/written/conditions.ts'
 import { readDocument } from '../../../reading/suites/document.ts'
 import { laidOutAs } from '../../../reading/suites/laid-out.ts'
-import { withPlaces } from '../../../reading/suites/places.ts'
 import { lengthOf } from '../../../suite/load/written/load-rules.ts'
 import { isMap, listOf, mapOf, type RawMap, rawRate } from '../../../suite/notation/raw.ts'
 import { show } from '../../../suite/notation/show.ts'
@@ -13,6 +11,7 @@ import { optionError } from '../../flags/settings.ts'
 import { withUnit } from '../../flags/values.ts'
 import type { SearchSettings } from './override-flags.ts'
 import { parsePresuming } from './presumed-tasks.ts'
+import { refuse } from './refusal.ts'
 import type { WrittenSuite } from './written-suite.ts'
 
 /**
@@ -53,7 +52,7 @@ export function writeSearch(source: SuiteSource, settings: SearchSettings, isOwn
   const text = laidOutAs({ ...document, ...named, scenarios: all }, source.text)
   const changed: SuiteSource = { ...source, text, format: 'json' }
   const parsed = parsePresuming(changed)
-  if (!parsed.ok) refuse(parsed.problems, `scenarios[${index}].load.`, settings, source)
+  if (!parsed.ok) refuse(parsed.problems, (path) => flagAt(path, `scenarios[${index}].load.`, settings), source)
   return { source: changed, notices }
 }
 
@@ -98,17 +97,10 @@ function conditionsOf(
   return { until: given ?? until, notices }
 }
 
-/** Problems of what flags have written are those of the flags. */
-function refuse(problems: readonly Problem[], load: string, settings: SearchSettings, { text }: SuiteSource): never {
-  const bare = problems.map(({ line: _, column: __, ...problem }) => problem)
-  const own = bare.flatMap((problem) => {
-    const key = problem.path.startsWith(load)
-      ? /^(?:find\.)?(\w+)/.exec(problem.path.slice(load.length))?.[1]
-      : undefined
-    const flag = key === 'duration' || key === 'find' ? 'within' : key
-    const isGiven = flag !== undefined && [(settings as RawMap)[flag] ?? []].flat().length > 0
-    return isGiven ? [{ ...problem, path: `flag --${flag}` }] : []
-  })
-  if (own.length > 0) throw optionError(own)
-  throw new VajraError('SUITE_INVALID', 'the suite is not valid', { problems: withPlaces(bare, text) })
+/** The flag that has written what stands at a path, if any. @param load the path of the search's load */
+function flagAt(path: string, load: string, settings: SearchSettings): string | undefined {
+  const key = path.startsWith(load) ? /^(?:find\.)?(\w+)/.exec(path.slice(load.length))?.[1] : undefined
+  const flag = key === 'duration' || key === 'find' ? 'within' : key
+  const isGiven = flag !== undefined && [(settings as RawMap)[flag] ?? []].flat().length > 0
+  return isGiven ? `flag --${flag}` : undefined
 }

@@ -6,7 +6,6 @@ import { targetsOf } from '../../../node/firing/allow-target.ts'
 import { readDocument } from '../../../reading/suites/document.ts'
 import { laidOutAs } from '../../../reading/suites/laid-out.ts'
 import { parseSuite } from '../../../reading/suites/parse.ts'
-import { withPlaces } from '../../../reading/suites/places.ts'
 import { CODE_TASK } from '../../../suite/contents/code-spec.ts'
 import type { Suite } from '../../../suite/contents/spec.ts'
 import { exactJson } from '../../../suite/notation/exact-json.ts'
@@ -18,6 +17,7 @@ import { namesIn, parseTemplate } from '../../../suite/templates/template.ts'
 import { type Environment, optionError } from '../../flags/settings.ts'
 import type { OverrideSettings } from './override-flags.ts'
 import { parsePresuming } from './presumed-tasks.ts'
+import { refuse } from './refusal.ts'
 import { unknownValue, writeAddresses } from './written-addresses.ts'
 import { type WrittenPlaces, writeLoads } from './written-load.ts'
 import { writtenTracing } from './written-tracing.ts'
@@ -48,7 +48,7 @@ export function writeOverrides(
   const known: Values = new Map([...given, ...filled.values])
   const hasTarget = target !== undefined
   const addresses = writeAddresses(before, hasTarget, addressValue(before, hasTarget, known, environment))
-  if (addresses.problems.length > 0) refuse(addresses.problems, written, source)
+  if (addresses.problems.length > 0) refuse(addresses.problems, (path) => written.get(path), source)
   const notices = hasCode(before) ? [] : unusedValues(given, { ...before, target })
   const document: RawMap = {
     ...writeLoads(addresses.document, settings, written, notices),
@@ -63,7 +63,7 @@ export function writeOverrides(
   if (exactJson(document) === exactJson(before)) return { source, notices }
   const changed: SuiteSource = { ...source, text: laidOutAs(document, source.text), format: 'json' }
   const parsed = parsePresuming(changed)
-  if (!parsed.ok) refuse(parsed.problems, written, source)
+  if (!parsed.ok) refuse(parsed.problems, (path) => written.get(path), source)
   if (settings.target === undefined) return { source: changed, notices }
   if (!hasCode(document) && ofTarget.size === 0) refuseUselessTarget(document, [...addresses.values.keys()])
   return { source: changed, notices: [...notices, ...otherTargets(parsed.suite, String(filled.target))] }
@@ -170,17 +170,6 @@ function unusedValues(given: Values, document: RawMap): string[] {
           : `did you mean ${near}?`
       return `-e ${name} is not used: ${why}`
     })
-}
-
-/** Tells problems of what flags have written as problems of the flags, and others with their places in the suite's file. */
-function refuse(problems: readonly Problem[], written: WrittenPlaces, { text }: SuiteSource): never {
-  const own = problems.flatMap((problem) => {
-    const path = written.get(problem.path)
-    return path === undefined ? [] : [{ ...problem, path }]
-  })
-  if (own.length > 0) throw optionError(own)
-  const asWritten = problems.map(({ line: _, column: __, ...problem }) => problem)
-  throw new VajraError('SUITE_INVALID', 'the suite is not valid', { problems: withPlaces(asWritten, text) })
 }
 
 /** Where the suite goes beside the target that a user has named: it may be what that was to keep it from. */
