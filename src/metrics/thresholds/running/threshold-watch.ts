@@ -10,7 +10,7 @@ import type { Suite } from '../../../suite/contents/spec.ts'
 import type { LoadRevision } from '../../documents/run-course.ts'
 import type { WindowBatch } from '../../windows/window.ts'
 import { plannedThresholds } from '../threshold-plan.ts'
-import { CompleteSeconds, type Teller } from './complete-seconds.ts'
+import { CompleteSeconds, type SecondTaker, type Teller } from './complete-seconds.ts'
 import { RunningJudge } from './running-judge.ts'
 
 /** A threshold that ends the run. */
@@ -28,11 +28,16 @@ export interface Crossing {
 
 export class ThresholdWatch {
   readonly #judge: RunningJudge
+  readonly #also: SecondTaker | undefined
   readonly #seconds = new CompleteSeconds({
-    add: (node, batch, isLate) => this.#judge.add(node, batch, isLate),
+    add: (node, batch, isLate) => {
+      this.#judge.add(node, batch, isLate)
+      this.#also?.add(node, batch, isLate)
+    },
     close: (sequence) => {
       this.#judge.closeSecond(sequence)
       this.#crossing ??= this.#crossingAt(sequence)
+      this.#also?.close(sequence)
     },
   })
   #crossing: Crossing | null = null
@@ -40,8 +45,10 @@ export class ThresholdWatch {
   /**
    * @param seed the run's seed for Poisson arrivals
    * @param revisions changes of the load so far
+   * @param also is given the same seconds
    */
-  constructor(suite: Suite, seed: number, revisions: readonly LoadRevision[] = []) {
+  constructor(suite: Suite, seed: number, revisions: readonly LoadRevision[] = [], also?: SecondTaker) {
+    this.#also = also
     const ending = plannedThresholds(suite).filter(({ threshold }) => threshold.abortOnFail)
     this.#judge = new RunningJudge(suite, ending, seed, revisions)
   }
