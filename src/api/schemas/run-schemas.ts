@@ -26,19 +26,29 @@ export const RunStatus: Schema = {
   description: 'states only move forward; the last three are final',
 }
 
-const KeyFigures = object({
-  sent: count,
-  succeeded: count,
-  failed: count,
-  dropped: count,
-  rate: { ...number, description: 'requests sent per second' },
-  p50: milliseconds,
-  p95: milliseconds,
-  p99: milliseconds,
-  thresholds: { ...count, description: 'how many the run was held to' },
-  crossed: { ...count, description: 'how many of them it has crossed' },
-  saturated: { ...flag, description: 'a node could not generate its load' },
-})
+const KeyFigures = object(
+  {
+    sent: count,
+    succeeded: count,
+    failed: count,
+    dropped: count,
+    rate: { ...number, description: 'requests sent per second' },
+    p50: milliseconds,
+    p95: milliseconds,
+    p99: milliseconds,
+    thresholds: { ...count, description: 'how many the run was held to' },
+    crossed: { ...count, description: 'how many of them it has crossed' },
+    saturated: { ...flag, description: 'a node could not generate its load' },
+    limit: {
+      ...object({
+        rate: { ...orNull(number), description: 'iterations a second that hold; null where none was found' },
+        atLeast: { ...flag, description: 'the limit of the target is higher' },
+      }),
+      description: 'of a load with `find`',
+    },
+  },
+  ['limit'],
+)
 
 const Output = object(
   {

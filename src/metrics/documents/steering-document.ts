@@ -78,6 +78,16 @@ export interface LimitReport {
   readonly trials: readonly LimitTrial[]
 }
 
+/** Conditions of which nothing was ever measured: no rate was held against them. */
+export function neverJudged({ conditions, trials }: LimitReport): SteeringCondition[] {
+  return conditions.filter((_, at) => trials.length > 0 && trials.every(({ observed }) => observed[at] === null))
+}
+
+/** Whether the search has come to a rate that keeps every condition. */
+export function hasLimit(limit: LimitReport): boolean {
+  return (limit.outcome === 'found' || limit.outcome === 'most') && neverJudged(limit).length === 0
+}
+
 export interface HoldReport {
   readonly scenario: string
   /** Each with its figure over all seconds from `reachedAt` on, or over all where that is null. */

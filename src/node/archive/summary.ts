@@ -33,6 +33,7 @@ const schema = z.object({
     .object({
       ...{ sent: amount, succeeded: amount, failed: amount, dropped: amount, rate: amount },
       ...{ p50: amount, p95: amount, p99: amount, thresholds: amount, crossed: amount, saturated: z.boolean() },
+      limit: z.object({ rate: amount.nullable(), atLeast: z.boolean() }).exactOptional(),
     })
     .exactOptional(),
 })

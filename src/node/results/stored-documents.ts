@@ -43,7 +43,7 @@ export function figuresIn({ report }: Pick<StoredRun, 'report'>): KeyFigures | n
   const end = report.indexOf(',"timeline":[')
   try {
     const figures = keyFigures(JSON.parse(end < 0 ? report : `${report.slice(0, end)}}`) as Report)
-    const { saturated: _, ...numbers } = figures
+    const { saturated: _, limit: __, ...numbers } = figures
     return Object.values(numbers).every(Number.isFinite) ? figures : null
   } catch {
     return null

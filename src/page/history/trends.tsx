@@ -60,6 +60,9 @@ export function Trends({ runs, next, baseline }: Runs & { readonly baseline: Run
   // Also where the baseline is older than all that is drawn.
   const p95 = baseline?.figures?.p95
   if (p95 !== undefined) latencies.push({ ...line('Baseline p95', 'grey', () => p95), shape: 'line', dash: 'dashed' })
+  const rates = [line('Sent', 'blue', ({ rate }) => rate)]
+  if (points.some(({ figures }) => figures!.limit !== undefined))
+    rates.push(line('Limit', 'green', ({ limit }) => limit?.rate ?? Number.NaN))
   const note = `of ${next === undefined ? '' : 'the last '}${plural(points.length, 'run')}`
   return (
     <section class="history-trends" aria-label="Trends">
@@ -75,13 +78,7 @@ export function Trends({ runs, next, baseline }: Runs & { readonly baseline: Run
         />
       </div>
       <div class="card">
-        <Chart
-          {...common}
-          title="Rate"
-          height={130}
-          format={formatRate}
-          series={[line('Sent', 'blue', ({ rate }) => rate)]}
-        />
+        <Chart {...common} title="Rate" height={130} format={formatRate} series={rates} />
       </div>
       <div class="card">
         <Chart

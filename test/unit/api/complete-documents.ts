@@ -148,6 +148,7 @@ const RUN: Complete<RunDocument> = {
     thresholds: 1,
     crossed: 1,
     saturated: true,
+    limit: { rate: 426, atLeast: true },
   },
   live: LIVE,
 }

@@ -53,6 +53,9 @@ describe('the table of runs', () => {
       saturated: { figures: { ...figures, saturated: true } },
       'no success': { figures: { ...figures, succeeded: 0 } },
       'not judged': { thresholdsOk: false },
+      'holds 1,430/s': { figures: { ...figures, dropped: 9, limit: { rate: 1430, atLeast: false } }, degraded: true },
+      'holds ≥ 500/s': { figures: { ...figures, limit: { rate: 500, atLeast: true } } },
+      'not found': { figures: { ...figures, limit: { rate: null, atLeast: false } } },
       completed: { figures: { ...figures, thresholds: 0 } },
     }
     for (const [word, change] of Object.entries(changes)) assert.equal(outcomeOf({ ...ended, ...change }).word, word)

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict'
 import { seededRandom } from '../../../src/base/random.ts'
 import { verdictOf } from '../../../src/cli/following/exit-codes.ts'
 import { KEEPING_UP, SENDING } from '../../../src/metrics/documents/steering-document.ts'
+import { keyFigures } from '../../../src/metrics/history/key-figures.ts'
 import { renderJunit } from '../../../src/outputs/junit/junit.ts'
 import { renderMarkdown } from '../../../src/outputs/markdown/markdown.ts'
 import { limitSentence } from '../../../src/outputs/terminal/steering/limit-words.ts'
@@ -55,6 +56,7 @@ describe('the search for a limit', function () {
     assert.match(renderMarkdown(report), /Holds 143\/s.*#### Search for the limit/s)
     assert.match(renderJunit(report), /finds a limit"[^>]*\/>/)
     assert.deepEqual([report.complete, code], [false, 0])
+    assert.deepEqual(keyFigures(report).limit, { rate: 143, atLeast: false })
   })
 
   it('is not misled by a bad moment of the target on the way up', () => {

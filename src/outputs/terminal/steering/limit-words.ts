@@ -5,6 +5,7 @@ import {
   KEEPING_UP,
   type LimitReport,
   type LimitTrial,
+  neverJudged,
   SENDING,
   type SteeringCondition,
 } from '../../../metrics/documents/steering-document.ts'
@@ -75,10 +76,8 @@ function nodesWords(limit: LimitReport): string {
   return room ? 'nodes had room' : 'nodes kept up, with little room'
 }
 
-/** Conditions of which nothing was ever measured: no rate was held against them. */
-export function unjudged({ conditions, trials }: LimitReport): string[] {
-  const never = conditions.filter((_, at) => trials.length > 0 && trials.every(({ observed }) => observed[at] === null))
-  return never.map(({ text }) => `there was no data for ${text}`)
+export function unjudged(limit: LimitReport): string[] {
+  return neverJudged(limit).map(({ text }) => `there was no data for ${text}`)
 }
 
 /** Why a search that is over has no limit to tell; null where it has. */
