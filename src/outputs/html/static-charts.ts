@@ -4,6 +4,7 @@ import type { ThresholdLine } from '../../metrics/documents/overview-document.ts
 import type { Curve, SeriesDocument } from '../../metrics/documents/span-document.ts'
 import { formatMs } from '../../suite/notation/format.ts'
 import { formatDuration } from '../../suite/notation/units.ts'
+import type { ConditionLine } from '../overview/bound-lines.ts'
 import { ratesOf } from '../overview/rates.ts'
 import { rateScale, roundTime, roundTop, type Scale, usersScale } from '../terminal/plot-scale.ts'
 import { html, INK, type Markup } from './markup.ts'
@@ -27,7 +28,11 @@ const WIDTH = 2000
 const FARTHEST_BOUND = 4
 
 /** @param endMs of the load; missing while it goes on */
-export function staticCharts(series: SeriesDocument, thresholds: readonly ThresholdLine[], endMs?: number): Markup[] {
+export function staticCharts(
+  series: SeriesDocument,
+  thresholds: readonly (ThresholdLine | ConditionLine)[],
+  endMs?: number,
+): Markup[] {
   const { edges, users } = series
   if (edges.length < 2) return []
   const { ofSends: rate, ofAnswers, ofUsers } = ratesOf(series, endMs)
@@ -49,12 +54,12 @@ export function staticCharts(series: SeriesDocument, thresholds: readonly Thresh
       ({ chart, scenario, value }) =>
         chart === 'latency' && scenario === undefined && value <= FARTHEST_BOUND * peakOf(latencies),
     )
-    .map(({ value }) =>
+    .map((bound) =>
       line(
-        `threshold ${formatMs(value)}`,
+        'text' in bound ? bound.text : `threshold ${formatMs(bound.value)}`,
         INK.red,
         '10 5',
-        series.sent.map(() => value),
+        series.sent.map(() => bound.value),
       ),
     )
   const busy = [

@@ -7,6 +7,7 @@
 import type { OverviewDocument, Verdict } from '../../metrics/documents/overview-document.ts'
 import type { SeriesDocument } from '../../metrics/documents/span-document.ts'
 import { formatCount } from '../../suite/notation/format.ts'
+import { conditionLines } from '../overview/bound-lines.ts'
 import { hasEnded } from '../overview/standing.ts'
 import { standsOutTable } from '../overview/stands-out-table.ts'
 import {
@@ -40,7 +41,7 @@ export function staticReport({ report, verdict, lines }: OverviewDocument, serie
   const sections = [
     html`<h1><font size="5">${breakable(report.suite)}</font></h1>${muted(factsOf(report).join(' · '))}${verdictBox(verdict)}`,
     ...[trialsTable, thresholdsTable, standsOutTable, stepsTable].flatMap((of) => table(of(report))),
-    ...staticCharts(series, lines, hasEnded(report) ? report.durationMs : undefined),
+    ...staticCharts(series, [...lines, ...conditionLines(report)], hasEnded(report) ? report.durationMs : undefined),
     ...[errorsTable, checksTable, measuresTable].flatMap((of) => table(of(report))),
     ...traceTables(report).flatMap(table),
     ...[nodesTable, eventsTable].flatMap((of) => table(of(report))),

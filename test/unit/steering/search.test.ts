@@ -5,6 +5,7 @@ import { KEEPING_UP, SENDING } from '../../../src/metrics/documents/steering-doc
 import { keyFigures } from '../../../src/metrics/history/key-figures.ts'
 import { renderJunit } from '../../../src/outputs/junit/junit.ts'
 import { renderMarkdown } from '../../../src/outputs/markdown/markdown.ts'
+import { conditionLines } from '../../../src/outputs/overview/bound-lines.ts'
 import { limitSentence } from '../../../src/outputs/terminal/steering/limit-words.ts'
 import { renderSummary } from '../../../src/outputs/terminal/summary/summary.ts'
 import { type Answering, TARGET_NAMES, TARGETS, type TargetName, UNTIL } from '../../support/limited-targets.ts'
@@ -56,6 +57,10 @@ describe('the search for a limit', function () {
     assert.match(renderMarkdown(report), /Holds 143\/s.*#### Search for the limit/s)
     assert.match(renderJunit(report), /finds a limit"[^>]*\/>/)
     assert.deepEqual([report.complete, code], [false, 0])
+    assert.deepEqual(conditionLines(report), [
+      { text: 'p(95)<200ms', chart: 'latency', value: 200 },
+      { text: 'failed<1%', chart: 'failures', value: 0.01 },
+    ])
     assert.deepEqual(keyFigures(report).limit, { rate: 143, atLeast: false })
   })
 

@@ -5,6 +5,7 @@ import type { ComponentChildren } from 'preact'
 import type { OverviewDocument, ThresholdLine } from '../../../metrics/documents/overview-document.ts'
 import type { Selection, SeriesDocument } from '../../../metrics/documents/span-document.ts'
 import type { LatencySummary } from '../../../metrics/documents/totals.ts'
+import { conditionLines } from '../../../outputs/overview/bound-lines.ts'
 import { hasEnded } from '../../../outputs/overview/standing.ts'
 import { formatMeasured } from '../../../suite/measures/format.ts'
 import { Chart } from '../../charts/chart.tsx'
@@ -126,7 +127,12 @@ function linesOf({ overview: { lines, report }, selection }: Props): ThresholdLi
 }
 
 function limitsOf(props: Props, chart: ThresholdLine['chart']): Limit[] {
-  return linesOf(props)
+  const { overview, selection } = props
+  // A search crosses its conditions on purpose: they are neither good nor bad.
+  const conditions = conditionLines(overview.report)
+    .filter((line) => line.chart === chart && isSameRequests(overview.report, line, selection))
+    .map(({ value, text }): Limit => ({ value, colour: 'grey', label: text }))
+  const thresholds = linesOf(props)
     .filter((line) => line.chart === chart)
     .map(({ index, value }) => {
       const threshold = props.overview.report.thresholds[index]!
@@ -138,4 +144,5 @@ function limitsOf(props: Props, chart: ThresholdLine['chart']): Limit[] {
           : (['✗', 'red'] as const)
       return { value, colour, label: `${sign} ${askedText(threshold)}` }
     })
+  return [...thresholds, ...conditions]
 }
