@@ -144,10 +144,12 @@ function failuresOf(report: ReportHead): Finding[] {
   // A search overloads the target on purpose.
   if (report.limit !== undefined) return []
   const { succeeded, failed, checks } = report.totals
-  const judged = report.thresholds.flatMap(({ metric }) => {
+  const held = report.hold?.conditions.filter(({ implied }) => !implied) ?? []
+  const judged = [...report.thresholds, ...held].flatMap(({ metric }) => {
     const selector = parseMetricSelector(metric)
     return 'error' in selector || selector.filters.length > 0 ? [] : [selector.metric]
   })
+  const areBounded = judged.includes('failed') || judged.includes('iterations_failed')
   const unjudged = (what: string, bad: number, good: number, isJudged: boolean) =>
     finding(
       'amber',
@@ -157,7 +159,7 @@ function failuresOf(report: ReportHead): Finding[] {
         `${formatCount(bad)} of ${formatCount(bad + good)} ${what} failed, and no threshold limits that`,
     )
   return [
-    unjudged('requests', failed, succeeded, judged.includes('failed') || nothingSucceeded(report) !== null),
+    unjudged('requests', failed, succeeded, areBounded || nothingSucceeded(report) !== null),
     unjudged(
       'checks',
       checks?.failed ?? 0,

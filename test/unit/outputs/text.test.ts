@@ -234,6 +234,14 @@ describe('the summary of a run', () => {
     assert.deepEqual(both, ['driver..........: wire', 'driver..........: undici'])
   })
 
+  it('gives no tick to a journey that nobody came through', () => {
+    const fine = completeReport({}, { ...shop, thresholds: [] })
+    const [first] = fine.scenarios
+    const iterations = { ...first!.totals, succeeded: 0, failed: 7 }
+    const summary = renderSummary({ ...fine, scenarios: [{ ...first!, iterations }] }, plain)
+    assert.match(summary, /^• completed.*\n! \w+: no iteration succeeded, 7 failed$/m)
+  })
+
   it('ends with what makes a run no success, and a tick where nothing does', () => {
     const endOf = (report: Report) => renderSummary(report, plain).split('\n').slice(-7)
     const fine = completeReport({}, { ...shop, thresholds: [] })

@@ -25,7 +25,7 @@ export function verdictLines(page: Page, report: Report): string[] {
   const head = `${status} ${ended ? 'after' : 'at'} ${formatRunTime(durationMs)}`
   const nodes = coverage.nodes.length
   const problems = problemsOf(report)
-  const failures = codeFailures(report).filter((text) => !problems.includes(text))
+  const failures = [...codeFailures(report).filter((text) => !problems.includes(text)), ...fruitless(report)]
   const fine = problems.length + failures.length === 0 && report.thresholds.every(({ ok }) => ok)
   const [mark, colour] = status !== 'completed' ? ['✗', style.warn] : fine ? ['✓', style.good] : ['•', style.bold]
   const lines = complete
@@ -82,6 +82,16 @@ export function problemsOf(report: ReportHead): string[] {
     ...toldIn(report, 'scenario-unfired'),
     ...chores,
   ]
+}
+
+/** Journeys that nobody came through, which the requests before their bad step hide. */
+function fruitless(report: ReportHead): string[] {
+  if (report.totals.succeeded === 0) return []
+  return report.scenarios.flatMap(({ name, script, iterations }) =>
+    script === undefined && iterations?.succeeded === 0 && iterations.failed > 0
+      ? `${name}: no iteration succeeded, ${formatCount(iterations.failed)} failed`
+      : [],
+  )
 }
 
 export function uncheckedIn({ scenarios }: ReportHead): string[] {
