@@ -3,12 +3,12 @@
 import assert from 'node:assert/strict'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { getJson, until } from '../../../examples/support/asking.ts'
-import { Cluster, type ClusterNode, type Launched } from '../../../examples/support/cluster.ts'
-import type { ShopLog } from '../../../examples/target-shop.ts'
-import type { NodesDocument, RunDocument } from '../../../src/api/ports/node-port.ts'
-import { EXIT } from '../../../src/base/errors.ts'
-import type { Report } from '../../../src/metrics/documents/report-document.ts'
+import { getJson, until } from '../../examples/support/asking.ts'
+import { Cluster, type ClusterNode, type Launched } from '../../examples/support/cluster.ts'
+import type { ShopLog } from '../../examples/target-shop.ts'
+import type { NodesDocument, RunDocument } from '../../src/api/ports/node-port.ts'
+import { EXIT } from '../../src/base/errors.ts'
+import type { Report } from '../../src/metrics/documents/report-document.ts'
 import {
   arrivalsBySecond,
   assertCode,
@@ -20,11 +20,12 @@ import {
   started,
   suiteAt,
   type Target,
-} from './support.ts'
+} from '../integration/cluster/support.ts'
+import { PROGRAM } from '../support/program.ts'
 
 describe('any node', function () {
   this.timeout(90_000)
-  const cluster = new Cluster()
+  const cluster = new Cluster({}, PROGRAM)
   let target: Target
   let n1: ClusterNode
   let n2: ClusterNode
