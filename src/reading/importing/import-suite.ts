@@ -98,6 +98,7 @@ export function importSuite(file: ForeignFile, { format, ownPrefix = '', ...give
   const { suite, files = new Map(), secrets = [] } = importer.read(file, context)
   const fileName = file.name.split(/[\\/]/).at(-1)!
   mendNames(suite, fileName.replace(/\..*/s, ''))
+  if (file.doubt !== undefined) remarks.comment(suite, file.doubt, 'name')
   const credentials: Credentials = new Map([...takeOutCredentials(suite, remarks, ownPrefix), ...secrets])
   dropOwnHeaders(suite)
   takeOutTarget(suite)

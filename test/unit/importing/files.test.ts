@@ -8,6 +8,7 @@ import { foreignFile, importSuite } from '../../../src/reading/importing/import-
 import { testProcess } from '../cli/test-process.ts'
 import { postmanShop } from './support/collections.ts'
 import { imported } from './support/imported.ts'
+import * as jmx from './support/jmx.ts'
 
 const SHOP = JSON.stringify(postmanShop('http://shop.test'))
 
@@ -74,5 +75,38 @@ describe('the files of an import', () => {
   it('names all variables that have to be set', () => {
     const { variables } = imported('', 'curl http://shop.test/$ID -b a=b -d password=c')
     assert.deepEqual(variables, ['ID', 'PASSWORD', 'COOKIE'])
+  })
+
+  const planOf = (...all: string[]) => jmx.plan({}, jmx.defaults({ domain: 'shop.test' }), jmx.threads({}, ...all))
+
+  it('reads a plan in the encoding that it declares, and tells where that is a guess', () => {
+    const cases = [
+      ['ISO-8859-1', 'caf\xe9', 'café', false],
+      ['windows-1252', '\x80 5', '€ 5', false],
+      ['windows-1251', '\xc4\xe0', 'Да', false],
+      ['UTF-8', 'caf\xe9 th\xc3\xa9', 'café thé', true],
+    ] as const
+    for (const [encoding, octets, wanted, isGuess] of cases) {
+      const plan = planOf(jmx.headers({ 'x-a': octets }), jmx.sampler('a')).replace('UTF-8', encoding)
+      const { text } = importSuite(foreignOf('a.jmx', Buffer.from(plan, 'latin1')))
+      assert.ok(text.includes(wanted), text)
+      assert.equal(text.includes('read as Windows-1252'), isGuess)
+    }
+  })
+
+  it('copies rows from the encoding that the plan names, or from that of Excel', () => {
+    saved('rows.csv', Buffer.from('a\n\x80\xc4\n', 'latin1'))
+    const copyOf = (fileEncoding: string) => {
+      const plan = planOf(jmx.element('CSVDataSet', 'rows', { filename: 'rows.csv', fileEncoding }), jmx.sampler('a'))
+      return [...imported('a.jmx', plan, surroundingsOf(foreignFile(join(folder, 'a.jmx'), ''), folder)).files.values()]
+    }
+    assert.deepEqual(['Cp1251', '', 'UTF-8'].flatMap(copyOf), ['a\nЂД\n', 'a\n€Ä\n', 'a\n€Ä\n'])
+  })
+
+  it('says why a recording in the place of a suite cannot be read', () => {
+    assert.throws(() => directSuite(saved('cut.har', '{"log":'), undefined, testProcess([])), {
+      code: 'FILE_UNREADABLE',
+      message: /ends too early/,
+    })
   })
 })

@@ -4,7 +4,8 @@ import { dirname } from 'node:path'
 import type { SuiteSource } from '../../../api/ports/node-port.ts'
 import { VajraError } from '../../../base/errors.ts'
 import { printable } from '../../../outputs/terminal/style.ts'
-import { importerOf, importSuite } from '../../../reading/importing/import-suite.ts'
+import type { ForeignFile } from '../../../reading/importing/common/importer.ts'
+import { type Imported, type ImportOptions, importerOf, importSuite } from '../../../reading/importing/import-suite.ts'
 import { mapOf } from '../../../suite/notation/raw.ts'
 import type { ProcessContext } from '../../process/process-context.ts'
 import { refuseEnvironment } from '../overrides/mistaken-flags.ts'
@@ -42,7 +43,7 @@ export function directSuite(
     )
   }
   if (format !== 'artillery') refuseEnvironment(environment)
-  const imported = importSuite(file, {
+  const imported = importedOrRefused(file, {
     format,
     environment,
     ownPrefix: 'IMPORTED_',
@@ -61,4 +62,14 @@ export function directSuite(
   for (const [name, value] of imported.credentials) if (value !== undefined) context.setVariable?.(name, value)
   const files = new Map([...imported.files].map(([name, content]) => [name, Buffer.from(content)]))
   return { text: imported.text, format: 'yaml', files }
+}
+
+/** Of a suite that is not valid only the problems are told, and a file that is refused as a whole has none. */
+function importedOrRefused(file: ForeignFile, options: ImportOptions): Imported {
+  try {
+    return importSuite(file, options)
+  } catch (cause) {
+    if (!(cause instanceof VajraError) || cause.code !== 'SUITE_INVALID' || cause.problems.length > 0) throw cause
+    throw new VajraError('FILE_UNREADABLE', cause.message, { ...(cause.hint && { hint: cause.hint }), cause })
+  }
 }

@@ -10,6 +10,7 @@ import type { ForeignFile, ImportContext } from '../../../reading/importing/comm
 import { foreignFile } from '../../../reading/importing/import-suite.ts'
 import { isEnvironmentFile } from '../../../reading/importing/postman/importer.ts'
 import { textOfUtf16 } from '../../../reading/text/utf16.ts'
+import { textIn, textOfXml, WESTERN } from './older-encodings.ts'
 
 /** @throws VajraError FILE_UNREADABLE, SUITE_TOO_LARGE */
 export function readForeign(path: string): ForeignFile {
@@ -48,10 +49,12 @@ export function namedFiles(
   return { file, others: all.filter((one) => one !== file), environment: isFile ? undefined : environment }
 }
 
-/** UTF-16 too, as PowerShell saves what is copied. @throws VajraError FILE_UNREADABLE */
+/** UTF-16 too, as PowerShell saves what is copied, and XML in any encoding. @throws VajraError FILE_UNREADABLE */
 export function foreignOf(name: string, bytes: Uint8Array): ForeignFile {
   const text = textOfUtf16(bytes) ?? (isUtf8(bytes) ? new TextDecoder().decode(bytes) : textOfBytes(bytes))
   if (typeof text === 'string') return foreignFile(name, text.replace(/^\ufeff/, ''))
+  const xml = textOfXml(bytes)
+  if (xml !== undefined) return Object.assign(foreignFile(name, xml.text.replace(/^\ufeff/, '')), { doubt: xml.doubt })
   // What is whole in it has been read above.
   const { message, hint } =
     text.message === 'is UTF-16' ? { message: 'is UTF-16 that is cut off or damaged', hint: 'save it again' } : text
@@ -77,6 +80,9 @@ export function surroundingsOf({ name }: ForeignFile, into: string): Pick<Import
 function namedFile(path: string): ForeignFile {
   const bytes = statSync(path).size <= LIMITS.importBytes ? readFileSync(path) : undefined
   if (bytes !== undefined && isUtf8(bytes) && !bytes.includes(0)) return foreignOf(path, bytes)
-  const text = bytes && (textOfUtf16(bytes) ?? bytes.toString('latin1'))
-  return Object.assign(foreignFile(path, text ?? ''), { isBinary: true })
+  const text = bytes && (textOfUtf16(bytes) ?? textIn(bytes, WESTERN))
+  return Object.assign(foreignFile(path, text ?? ''), {
+    isBinary: true,
+    textIn: (encoding: string) => bytes && textIn(bytes, encoding),
+  })
 }

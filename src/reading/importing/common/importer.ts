@@ -10,6 +10,10 @@ export interface ForeignFile {
   readonly data: unknown
   /** Of a file beside it that is not in UTF-8: `text` is then not what it holds, so it can be named and not copied. */
   readonly isBinary?: boolean
+  /** Of such a file: its text, where it is in that encoding. */
+  readonly textIn?: (encoding: string) => string | undefined
+  /** What is to be said where its encoding is a guess. */
+  readonly doubt?: string | undefined
 }
 
 export interface ImportContext {

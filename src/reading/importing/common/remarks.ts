@@ -63,5 +63,5 @@ export function leftOutLines(all: readonly LeftOut[]): string[] {
 }
 
 /** Of a file of data in another encoding. */
-export const copiedAsUtf8 = (path: string): string =>
-  `${path} is not in UTF-8: this is a copy of it, read as UTF-16 or else as Latin-1`
+export const copiedAsUtf8 = (path: string, encoding = 'UTF-16 or else as Windows-1252'): string =>
+  `${path} is not in UTF-8: this is a copy of it, read as ${encoding}`

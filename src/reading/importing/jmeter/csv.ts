@@ -13,7 +13,10 @@ export function giveColumns(element: Element, doubts: string[], reading: Reading
   // Plans often have the path that the file had on their author's machine.
   const found = [path || base, base].find((one) => context.beside(one) !== undefined)
   const file = found === undefined ? undefined : context.beside(found)
-  const text = file?.text.replace(/^\uFEFF/, '')
+  const encoding = values.literal(said(element, 'fileEncoding')) ?? ''
+  // UTF-16 is known by its bytes, which also tell their order.
+  const declared = /^\s*utf/i.test(encoding) ? undefined : file?.textIn?.(encoding)
+  const text = (declared ?? file?.text)?.replace(/^\uFEFF/, '')
   const delimiter = values.literal(said(element, 'delimiter'))?.replace('\\t', '\t') || ','
   const named = said(element, 'variableNames').trim()
   // A line of names may always have quotes.
@@ -39,7 +42,9 @@ export function giveColumns(element: Element, doubts: string[], reading: Reading
   if (found === undefined && hasHeader && named !== '')
     doubts.push('its first line has to have the names that are used')
   const isRecoded = file?.isBinary === true && text !== ''
-  if (isRecoded) doubts.push(copiedAsUtf8(base))
+  if (isRecoded) doubts.push(copiedAsUtf8(base, declared && encoding))
+  if (!hasHeader && header?.join() === columns.join())
+    doubts.push('its first line has the names of the columns, and is no row here; JMeter sent it')
   const layout = { delimiter, width: columns.length, hasHeader, keepsHeader, isRecoded }
   const copy = text === undefined ? undefined : copyOf(text, element, layout, doubts)
   if (copy !== undefined) {
