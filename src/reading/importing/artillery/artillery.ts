@@ -5,19 +5,10 @@ import { LIMITS } from '../../../base/limits.ts'
 import { isMap, mapOf } from '../../../suite/notation/raw.ts'
 import type { Draft, ForeignFile, ImportContext, Importer, Written } from '../common/importer.ts'
 import type { Remarks } from '../common/remarks.ts'
+import { textOf } from '../common/text-of.ts'
 import { type FlowReading, stepsOf } from './flow.ts'
 import { loadOf } from './load.ts'
-import {
-  CODE_ADVICE,
-  type Fields,
-  listOf,
-  merged,
-  numberOf,
-  tellOthers,
-  textOf,
-  timeOf,
-  writtenTime,
-} from './script.ts'
+import { CODE_ADVICE, type Fields, listOf, merged, numberOf, tellOthers, timeOf, writtenTime } from './script.ts'
 import { Templates } from './templates.ts'
 import { thresholdsOf } from './thresholds.ts'
 import { literalValue, type Value, Values } from './values.ts'

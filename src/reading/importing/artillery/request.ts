@@ -3,7 +3,8 @@
 import { isMap, mapOf } from '../../../suite/notation/raw.ts'
 import { isCredentialHeader } from '../../../suite/notation/references.ts'
 import type { Written } from '../common/importer.ts'
-import { type Fields, listOf, textOf } from './script.ts'
+import { textOf } from '../common/text-of.ts'
+import { type Fields, listOf } from './script.ts'
 import type { Templates } from './templates.ts'
 
 /** What the config says of all requests. */

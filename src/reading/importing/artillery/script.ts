@@ -2,16 +2,13 @@
 
 import { isMap } from '../../../suite/notation/raw.ts'
 import type { Remarks } from '../common/remarks.ts'
+import { textOf } from '../common/text-of.ts'
 
 export type Fields = Readonly<Record<string, unknown>>
 
 /** Artillery takes one thing for a list of one. */
 export const listOf = (value: unknown): readonly unknown[] =>
   value === undefined || value === null ? [] : [value].flat()
-
-export function textOf(value: unknown): string {
-  return typeof value === 'object' && value !== null ? JSON.stringify(value) : String(value ?? '')
-}
 
 /** A number that is not negative, also in quotes. */
 export function numberOf(value: unknown): number | undefined {

@@ -2,8 +2,9 @@
 
 import { isMap } from '../../../suite/notation/raw.ts'
 import { formatTemplate, type Slot } from '../../../suite/templates/template.ts'
-import { textOf } from './script.ts'
-import { envName, isSecret, literalValue, type Scope, type Value, type Values } from './values.ts'
+import { envName } from '../common/env-name.ts'
+import { textOf } from '../common/text-of.ts'
+import { isSecret, literalValue, type Scope, type Value, type Values } from './values.ts'
 
 const TEMPLATE = /\{\{\{?([\s$\w.[\]'"(),-]{1,200})\}\}/g
 

@@ -2,7 +2,8 @@
 
 import { mapOf } from '../../../suite/notation/raw.ts'
 import type { Remarks } from '../common/remarks.ts'
-import { listOf, numberOf, tellOthers, textOf } from './script.ts'
+import { textOf } from '../common/text-of.ts'
+import { listOf, numberOf, tellOthers } from './script.ts'
 
 const LEGACY = ['min', 'max', 'median', 'p95', 'p99']
 const FAILS =

@@ -2,9 +2,11 @@
 
 import { BUILTIN_NAMES } from '../../../suite/answers/extractions.ts'
 import { isMap, mapOf } from '../../../suite/notation/raw.ts'
+import { envName } from '../common/env-name.ts'
 import type { ImportContext, Written } from '../common/importer.ts'
 import { copiedAsUtf8 } from '../common/remarks.ts'
-import { count, type Fields, listOf, numberOf, tellOthers, textOf } from './script.ts'
+import { textOf } from '../common/text-of.ts'
+import { count, type Fields, listOf, numberOf, tellOthers } from './script.ts'
 
 export interface Value {
   /** What stands between the braces; undefined where the value is known now, and written out. */
@@ -219,16 +221,4 @@ function cellsOf(line: string, delimiter: string): string[] {
     for (const other of others) cells.push(other)
   }
   return cells
-}
-
-/** Every machine has these, and what it has in them is not to be sent by chance. */
-const OF_MACHINES = /^(PWD|PATH|HOME|USER|USERNAME|LOGNAME|NAME|HOST|HOSTNAME|SHELL|LANG|LANGUAGE|TERM|MAIL|EMAIL)$/
-
-export function envName(name: string): string {
-  const words = name.replace(/([a-z])([A-Z])/g, '$1_$2').replace(/\W+/g, '_')
-  const upper = words
-    .replace(/^_+|_+$/g, '')
-    .toUpperCase()
-    .slice(0, 56)
-  return OF_MACHINES.test(upper) || !/^[A-Z]/.test(upper) ? `TEST_${upper}` : upper
 }

@@ -117,17 +117,6 @@ export function enabled(raw: unknown): readonly RawMap[] {
   return mapsOf(raw).filter((entry) => entry.disabled !== true && entry.enabled !== false)
 }
 
-export function textOf(raw: unknown): string {
-  if (raw === undefined || raw === null) return ''
-  if (typeof raw !== 'object') return String(raw)
-  try {
-    return JSON.stringify(raw)
-  } catch {
-    // An alias of YAML may lead back to itself.
-    return ''
-  }
-}
-
 /** An entry of a table whose keys come from a file, and may be `constructor`. */
 export function entryOf<T>(table: Readonly<Record<string, T>>, key: string): T | undefined {
   return Object.hasOwn(table, key) ? table[key] : undefined

@@ -12,13 +12,13 @@ import {
   type Request,
   refusal,
   type Script,
-  textOf,
   type Variable,
   type Variables,
 } from '../collections/collection.ts'
 import { writeSuite } from '../collections/write-suite.ts'
 import type { ImportContext, Importer } from '../common/importer.ts'
 import type { Remarks } from '../common/remarks.ts'
+import { textOf } from '../common/text-of.ts'
 import { readAuth, readBody, readFields, readUrl } from './request.ts'
 import { insomniaPieces } from './tags.ts'
 import { workspacesOf } from './workspace.ts'

@@ -1,16 +1,8 @@
 /** The parts of a request, which both versions write alike. */
 
 import { mapOf, type RawMap } from '../../../suite/notation/raw.ts'
-import {
-  AS_BEARER,
-  type Auth,
-  type Body,
-  enabled,
-  type Field,
-  mapsOf,
-  NOT_FETCHED,
-  textOf,
-} from '../collections/collection.ts'
+import { AS_BEARER, type Auth, type Body, enabled, type Field, mapsOf, NOT_FETCHED } from '../collections/collection.ts'
+import { textOf } from '../common/text-of.ts'
 
 export function readFields(raw: unknown): readonly Field[] {
   return enabled(raw)

@@ -1,8 +1,9 @@
 /** Exports of version 4, which are one list with parents, in the form of version 5, which is a tree. */
 
 import type { RawMap } from '../../../suite/notation/raw.ts'
-import { checkDepth, mapsOf, textOf } from '../collections/collection.ts'
+import { checkDepth, mapsOf } from '../collections/collection.ts'
 import type { Remarks } from '../common/remarks.ts'
+import { textOf } from '../common/text-of.ts'
 
 const ITEMS = /^(request_group|request|grpc_request|websocket_request)$/
 /** What is read, or sends nothing and checks nothing. */

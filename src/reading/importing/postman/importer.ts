@@ -12,12 +12,12 @@ import {
   type Request,
   refusal,
   type Script,
-  textOf,
   type Variables,
 } from '../collections/collection.ts'
 import { postmanPieces } from '../collections/script-values.ts'
 import { writeSuite } from '../collections/write-suite.ts'
 import type { ForeignFile, ImportContext, Importer } from '../common/importer.ts'
+import { textOf } from '../common/text-of.ts'
 import { readAuth, readBody, readHeaders, readUrl } from './request.ts'
 
 /** What a folder hands on. */

@@ -10,8 +10,8 @@ import {
   type Field,
   mapsOf,
   NOT_FETCHED,
-  textOf,
 } from '../collections/collection.ts'
+import { textOf } from '../common/text-of.ts'
 
 const TYPES = {
   json: 'application/json',
