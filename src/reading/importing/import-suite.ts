@@ -7,6 +7,7 @@ import { parseSuite } from '../suites/parse.ts'
 import type { Draft, ForeignFile, ImportContext, Importer, Written } from './common/importer.ts'
 import { type LeftOut, leftOutLines, Remarks } from './common/remarks.ts'
 import { type Credentials, takeOutCredentials } from './finishing/credentials.ts'
+import { takeOutOtherSecrets } from './finishing/other-secrets.ts'
 import { suiteText } from './finishing/suite-text.ts'
 import {
   dropOwnHeaders,
@@ -16,7 +17,7 @@ import {
   shortenRequests,
   takeOutTarget,
 } from './finishing/tidy.ts'
-import { IMPORTERS, OF_DATA, WITH_OTHERS } from './importers.ts'
+import { IMPORTERS, LEAVING_SECRETS, OF_DATA, WITH_OTHERS } from './importers.ts'
 import { whyUnread } from './unread.ts'
 
 /** Of what is left out, so many stand in the suite. */
@@ -100,6 +101,8 @@ export function importSuite(file: ForeignFile, { format, ownPrefix = '', ...give
   mendNames(suite, fileName.replace(/\..*/s, ''))
   if (file.doubt !== undefined) remarks.comment(suite, file.doubt, 'name')
   const credentials: Credentials = new Map([...takeOutCredentials(suite, remarks, ownPrefix), ...secrets])
+  // A file that is run as it is gives no suite that anybody would commit, and needs no variables on the nodes for these.
+  if (ownPrefix === '' && LEAVING_SECRETS.includes(importer)) takeOutOtherSecrets(suite, remarks, credentials.keys())
   dropOwnHeaders(suite)
   takeOutTarget(suite)
   shareHeaders(suite, remarks)

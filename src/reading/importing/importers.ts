@@ -16,5 +16,8 @@ export const IMPORTERS: readonly Importer[] = [artillery, vegeta, openapi, curl,
 /** Those that take further files, as environments. */
 export const WITH_OTHERS: readonly Importer[] = [artillery, insomnia, postman]
 
+/** Those that leave secrets to the finishing, but for some that they know by their place. */
+export const LEAVING_SECRETS: readonly Importer[] = [artillery, vegeta, jmeter, k6]
+
 /** Those whose files are JSON or YAML. */
 export const OF_DATA: readonly Importer[] = [artillery, openapi, har, insomnia, postman]

@@ -8,6 +8,8 @@ import { suiteText } from '../../../src/reading/importing/finishing/suite-text.t
 import { mendNames, nameFrom, takeOutTarget } from '../../../src/reading/importing/finishing/tidy.ts'
 import { foreignFile, importSuite } from '../../../src/reading/importing/import-suite.ts'
 import { nameLeaf } from '../../../src/suite/notation/name-leaf.ts'
+import { imported } from './support/imported.ts'
+import * as jmx from './support/jmx.ts'
 
 const NAME = nameLeaf()
 
@@ -97,5 +99,67 @@ describe('what is done to every imported suite', () => {
   it('says what can be named where a format is not known', () => {
     assert.throws(() => importSuite(foreignFile('x.txt', 'hello')), { code: 'SUITE_INVALID', hint: /--from/ })
     assert.throws(() => importSuite(foreignFile('x.txt', 'hello'), { format: 'gatling' }), { code: 'OPTION_INVALID' })
+  })
+})
+
+const JWT = 'eyJhunter2.eyJhunter2.hunter2'
+const KEY = 'hunter2hunter2hunter2'
+const ADDRESS = `http://shop.test/a?api_key=hunter2&sig=${KEY}&page=2`
+const HEADERS = { 'x-functions-key': KEY, 'x-who': JWT }
+const FIELDS = { user: 'ann', pwd: 'hunter2', inner: { assertion: JWT } }
+const TEXT = JSON.stringify(FIELDS)
+const base64 = (text: string) => Buffer.from(text).toString('base64')
+
+const FILES = {
+  'a.yml': JSON.stringify({
+    config: { target: 'http://shop.test', variables: { who: JWT } },
+    scenarios: [
+      {
+        flow: [
+          { post: { url: ADDRESS, headers: HEADERS, body: TEXT } },
+          { post: { url: '/{{ who }}', qs: { token: 'hunter2' }, json: FIELDS } },
+          { post: { url: '/', formData: { id: JWT } } },
+        ],
+      },
+    ],
+  }),
+  'a.jsonl': JSON.stringify({ method: 'POST', url: ADDRESS, header: { 'X-Who': [JWT] }, body: base64(TEXT) }),
+  'a.jmx': jmx.plan(
+    {},
+    jmx.threads(
+      {},
+      jmx.headers(HEADERS),
+      jmx.sampler('a', { path: ADDRESS, method: 'POST', all: jmx.parameters({ user: 'ann', id: JWT }) }),
+      jmx.sampler('b', { path: ADDRESS, method: 'POST', DO_MULTIPART_POST: true, all: jmx.parameters({ id: JWT }) }),
+    ),
+  ),
+  'a.js': `import http from 'k6/http'
+export default () => {
+  http.post('${ADDRESS}', '${TEXT}', { headers: ${JSON.stringify(HEADERS)} })
+  http.post('http://shop.test/' + (__ENV.JWT || '${JWT}'), JSON.stringify(${TEXT}))
+}`,
+}
+
+describe('secrets outside of credentials', () => {
+  for (const [name, file] of Object.entries(FILES)) {
+    it(`are not in the suite of ${name}, whose other values stay`, () => {
+      const { text, variables } = imported(name, file)
+      assert.doesNotMatch(text, /hunter2/)
+      for (const kept of ['page=2', 'ann']) assert.ok(text.includes(kept), text)
+      assert.ok(variables.includes('SIG'), text)
+    })
+  }
+
+  it('have a variable for each value, and are not encoded twice', () => {
+    const urls = ['a', 'b%2B', 'a'].map((token) => `GET http://shop.test/?token=${token}\n`)
+    const { suite } = imported('a.txt', urls.join('\n'))
+    assert.deepEqual(
+      suite.scenarios[0].mix.map(({ http }: { http: { url: string } }) => http.url),
+      ['/?token={{env.TOKEN}}', '/?token={{raw:env.TOKEN_2}}', '/?token={{env.TOKEN}}'],
+    )
+  })
+
+  it('stay where the file is run without an import', () => {
+    assert.deepEqual(imported('a.txt', `GET ${ADDRESS}`, { ownPrefix: 'OWN_' }).variables, [])
   })
 })
