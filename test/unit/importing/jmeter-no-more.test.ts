@@ -110,4 +110,23 @@ describe('an imported JMeter plan fires no more than it said', () => {
     assert.deepEqual(whole(1), ['choice_1', '"repeat"'])
     assert.deepEqual(whole(0), ['choice_2', 'choice_2', 'choice_1'])
   })
+
+  it('tells each way in which the suite may still fire more, and only where the plan has it', () => {
+    const timed = { loops: -1, scheduler: true, duration: 60 }
+    const stopAll = element('TestAction', 'stop', { 'ActionProcessor.action': 0, 'ActionProcessor.target': 2 })
+    const cases = [
+      [threads(timed, a), /^$/],
+      [threads({ loops: 2 }, a, sampler('b', { follow_redirects: true })), /^$/],
+      [threads(timed, a, b), /finish their iterations/],
+      [threads({ loops: 2 }, element('ConstantTimer', 'wait', { 'ConstantTimer.delay': 500 }), a), /first request/],
+      [threads({ on_sample_error: 'stoptest' }, a), /a second or two/],
+      [threads({}, sampler('a', { method: 'POST', follow_redirects: true })), /307/],
+      [threads({}, a, element('JDBCSampler', 'sql'), element('SyncTimer', 'all')), /JDBCSampler, SyncTimer/],
+      [threads({}, a, stopAll) + threads({}, b), /other scenarios/],
+    ] as const
+    for (const [group, wanted] of cases) {
+      const told = read(group).text.match(/# may fire more than JMeter.*/g) ?? []
+      assert.match(told.join('\n'), wanted)
+    }
+  })
 })

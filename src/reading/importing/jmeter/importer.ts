@@ -2,6 +2,7 @@
 
 import type { Importer, Written } from '../common/importer.ts'
 import { namesOf } from './answers/extractors.ts'
+import { tellExcessOfPlan } from './excess.ts'
 import {
   descendants,
   type Element,
@@ -72,6 +73,7 @@ export const importer: Importer = {
       teardown: filled(teardown),
       thresholds: filled(reading.thresholds),
     }
+    tellExcessOfPlan(suite, reading)
     return { suite, files: reading.files }
   },
 }

@@ -4,6 +4,7 @@ import type { Written } from '../common/importer.ts'
 import { namesOf } from './answers/extractors.ts'
 import { enter, sequenceOf, stepsOf } from './controllers.ts'
 import { percentOf } from './controls.ts'
+import { tellExcessOfLoad } from './excess.ts'
 import { goOn, stopGroup } from './failures.ts'
 import { type Element, entries, isOn, property, said } from './plan/elements.ts'
 import { flowOf, type Place, reachedIn } from './plan/flow.ts'
@@ -48,6 +49,7 @@ export function scenarioOf(group: Element, shaped: Shaped, allUsers: number, rea
     load.duration ??= seconds((load.iterationsPerUser * pacing) / 1000 + 600)
   }
   if (!hasUsers) holdRates(load, (users * 1000) / pacingOf(place, users, scenario, reading))
+  else tellExcessOfLoad(load, place, reading)
   const isNew = said(group, 'ThreadGroup.same_user_on_next_iteration') === 'false'
   if (isNew) scenario.connections = 'perIteration'
   scenario.cookies = cookiesOf(place, scenario, repeat, isNew, reading)
