@@ -13,6 +13,7 @@ const KINDS: readonly (readonly [RegExp, string, string])[] = [
     'save the file itself, not the page that shows it or asks for a login',
   ],
   [/^version https:\/\/git-lfs/, 'is a pointer of Git LFS', 'fetch the file: git lfs pull'],
+  [/^# *curl\s[^\n]*\s*$/, 'has its command in a comment', "take away the #, where that is root's prompt"],
   [/^\{\\rtf/, 'is rich text (RTF)', 'save it as plain text'],
   [
     /^(\$session = New-Object|Invoke-(WebRequest|RestMethod))/,

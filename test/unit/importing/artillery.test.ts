@@ -241,4 +241,10 @@ describe("Artillery's scripts", () => {
     })
     fc.assert(damaged, { seed: 18, numRuns: Number(process.env.RUNS ?? 25) })
   })
+
+  it('tells an order of rows that it does not know', () => {
+    const config = { target: 'http://shop.test', payload: { path: 'a.csv', fields: ['a'], order: 'Sequence' } }
+    const { text } = imported('a.yml', { config, scenarios: [{ flow: [{ get: { url: '/' } }] }] })
+    assert.match(text, /order is neither/)
+  })
 })

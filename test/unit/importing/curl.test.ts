@@ -138,4 +138,10 @@ describe('importing curl commands', () => {
     })
     fc.assert(property, tries(100))
   })
+
+  it('reads a URL that a chat has made a link of, and no command in a comment', () => {
+    const { suite } = imported('', 'curl -X PUT [http://shop.test/a](http://shop.test/a)')
+    assert.deepEqual([suite.target, suite.scenarios[0].steps], ['http://shop.test', [{ http: 'PUT /a' }]])
+    assert.throws(() => imported('', '# curl http://shop.test/a\n'), /in a comment/)
+  })
 })

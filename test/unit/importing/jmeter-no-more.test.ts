@@ -129,4 +129,11 @@ describe('an imported JMeter plan fires no more than it said', () => {
       assert.match(told.join('\n'), wanted)
     }
   })
+
+  it('tells what a plan that is written by hand does not get', () => {
+    const group = threads({ loops: '', duration: 60 }, sampler('a', { domain: 'https://other.test:8443' }))
+    const { suite, text } = read(group)
+    assert.equal(suite.target, 'https://other.test:8443')
+    for (const told of [/without a scheduler/, /its server is a URL/]) assert.match(text, told)
+  })
 })

@@ -163,4 +163,12 @@ describe('importing from Postman', () => {
   })
 
   it('reads or refuses what is damaged', () => survivesDamage(importer, postmanShop('http://shop.test')))
+
+  it('asks for a host once, and not for a variable in a comment', () => {
+    const body = { mode: 'raw', raw: '{\n// "a": {{old}},\n"b": 1}', options: { raw: { language: 'json' } } }
+    const item = ['a', 'b', 'c'].map((name) => ({ name, request: { method: 'POST', url: `{{host}}/${name}`, body } }))
+    const schema = 'https://schema.getpostman.com/json/collection/v2.1.0/collection.json'
+    const { text, whole, changed } = imported('a.json', { info: { name: 'a', schema }, item })
+    assert.deepEqual([text.match(/\w+ has no value in/g), whole, changed], [['host has no value in'], 2, 1])
+  })
 })

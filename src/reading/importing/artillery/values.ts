@@ -205,7 +205,10 @@ export class Values {
       this.scope.set(field, { slot: `${name}.${columns[at]}`, ...traits })
     }
     const lacking = lines === undefined ? ['this file was not found: put it there, and look at its columns'] : []
-    count(remarks, source, copy === undefined ? lacking : [copiedAsUtf8(path)])
+    const doubts = copy === undefined ? lacking : [copiedAsUtf8(path)]
+    if (!/^(sequence|random|)$/.test(textOf(payload.order)))
+      doubts.push('its order is neither `sequence` nor `random`: rows are drawn')
+    count(remarks, source, doubts)
   }
 }
 

@@ -29,8 +29,11 @@ export function writeBody(body: Body, type: string | undefined, writing: Writing
       const file = fileOf(body.path, writing)
       return { keys: file === undefined ? {} : { body: { file } } }
     }
-    case 'text':
-      return writeText(values.fill(body.text, scope), body.type, type, writing)
+    case 'text': {
+      // A variable that stands in a comment alone is not asked for.
+      const text = /json/i.test(type || body.type) ? withoutComments(body.text, /\{\{[^{}]*\}\}/g) : body.text
+      return writeText(values.fill(text, scope), body.type, type, writing)
+    }
     case 'graphql': {
       // Values are put into the query before it becomes a text of JSON.
       const quoted = (text: string) => JSON.stringify(values.fill(text, scope))
@@ -133,10 +136,10 @@ function hidden(name: string, marked: string, values: Values): string {
 }
 
 /** As Postman sends it. In what is no JSON even then, two slashes may be those of a URL. */
-function withoutComments(marked: string): string {
+function withoutComments(marked: string, value = MARK): string {
   const plain = marked.replaceAll(JSON_TOKEN, (token) => (token.startsWith('/') ? '' : token))
   try {
-    JSON.parse(plain.replaceAll(MARK, '1'))
+    JSON.parse(plain.replaceAll(value, '1'))
     return plain
   } catch {
     return marked

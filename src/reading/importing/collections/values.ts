@@ -30,6 +30,9 @@ export function alone(marked: string): string | undefined {
   return /^\uFDD0([^\uFDD0\uFDD1]*)\uFDD1$/.exec(marked)?.[1]
 }
 
+/** How the comment on a value that the files do not have ends. */
+export const askedAs = (variable: string): string => `give it as ${variable} in the environment`
+
 /** One request's view of the values. */
 export interface Scope {
   readonly variables: readonly Variables[]
@@ -189,7 +192,7 @@ export class Values {
 
   #asked(name: string, why: string, scope: Scope): string {
     const own = this.secret(name)
-    scope.differences.add(`${why}: give it as ${own} in the environment`)
+    scope.differences.add(`${why}: ${askedAs(own)}`)
     return mark(`env.${own}`)
   }
 

@@ -8,7 +8,7 @@ import type { Check } from './assertions.ts'
 import { type Collection, type Folder, type Request, refusal, type Script } from './collection.ts'
 import { writeRequest } from './requests.ts'
 import { readScript, type Said } from './scripts.ts'
-import { mark, type Scope, Values } from './values.ts'
+import { askedAs, mark, type Scope, Values } from './values.ts'
 
 /** Folders below this are taken into the one above. */
 const DEEPEST_GROUP = 4
@@ -63,6 +63,7 @@ class Journey {
   readonly #counted = new Set<Said>()
   /** What requests send as credentials, of the values of answers. */
   readonly #credentials = new Set<string>()
+  readonly #askedHosts = new Set<string>()
   #written = 0
   /** The first address that only the environment knows. */
   target: string | undefined
@@ -134,13 +135,22 @@ class Journey {
     }
     step.http = http
     for (const name of scope.credentials) this.#credentials.add(name)
-    this.target ??= /^\{\{env\.\w+\}\}/.exec(String(http.url))?.[0]
+    this.#noteHost(String(http.url), scope)
     this.#follow(request, 'after', step, scope)
     if (isNeeded) remarks.comment(step, 'moved here: a later step needs its answer')
     if (scope.differences.size === 0) remarks.carried()
     else remarks.look(step, [...scope.differences].join('; '))
     this.#steps.set(request, step)
     list.push(step)
+  }
+
+  /** A host that has no value is told at the first request to it, not at each. */
+  #noteHost(url: string, { differences }: Scope): void {
+    const [template, name] = /^\{\{env\.(\w+)\}\}/.exec(url) ?? []
+    this.target ??= template
+    const asked = [...differences].find((one) => one.endsWith(askedAs(name ?? '')))
+    if (asked !== undefined && this.#askedHosts.has(asked)) differences.delete(asked)
+    if (asked !== undefined) this.#askedHosts.add(asked)
   }
 
   #follow(request: Request, when: Script['when'], step: Written, scope: Scope): void {

@@ -9,12 +9,16 @@ const PROMPT =
 /** What shells show before a line that goes on. */
 const GOES_ON = /(?<=[\^`][ \t]*\n)(?:More\?|>>) ?/g
 
+/** As chats make one of a URL: its text is where it leads. */
+const LINK = /(?<=curl(?: -\w+| [A-Z]+){0,9} ['"]?)\[(https?:\/\/[^\s\]]{1,2048})\]\(\1\)/g
+
 export function plainOf(text: string): string {
   return text
     .replaceAll(/\r*\n|\r/g, '\n')
     .replace(/^\uFEFF/, '')
     .replaceAll(PROMPT, '')
     .replaceAll(GOES_ON, '')
+    .replaceAll(LINK, '$1')
 }
 
 /** Markdown, also where it was pasted or saved as a plain text. */

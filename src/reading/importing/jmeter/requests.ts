@@ -74,7 +74,11 @@ function urlOf(get: (key: string) => string, reading: Reading, doubts: string[])
   const path = withoutSecrets(get('path')).replace(head, (text) => values.literal(text) ?? text)
   const [, whole, rest = path] = /^(https?:\/\/[^/?]*)(.*)$/is.exec(path) ?? []
   const port = get('port') === '' ? '' : `:${get('port')}`
-  const origin = originOf(values.literal(whole ?? `${get('protocol') || 'http'}://${get('domain')}${port}`))
+  // In plans that are written by hand.
+  const hasScheme = whole === undefined && /^https?:\/\//i.test(values.literal(get('domain')) ?? '')
+  if (hasScheme) doubts.push('the name of its server is a URL, which JMeter does not take: here that is where it goes')
+  const scheme = hasScheme ? '' : `${get('protocol') || 'http'}://`
+  const origin = originOf(values.literal(whole ?? `${scheme}${get('domain')}${port}`))
   if (origin === undefined) {
     reading.target = `{{${values.fromEnvironment('BASE_URL')}}}`
     doubts.push('the plan does not say before the run which server this is: give it with -e BASE_URL=…')

@@ -62,6 +62,8 @@ function ofThreads(group: Element, get: Get, isOnce: boolean, reading: Reading, 
   if (users === 0 || asked === 0) return undefined
   const isTimed = isOn(group, 'ThreadGroup.scheduler')
   const [length, delay] = isTimed ? [get('ThreadGroup.duration'), get('ThreadGroup.delay')] : [0, 0]
+  if (!isTimed && written.trim() === '' && get('ThreadGroup.duration') > 0)
+    doubts.push('it has no loops, and its duration does not count without a scheduler: each thread has one iteration')
   const hasNoEnd = isTimed && length === 0 && asked < 0
   if (hasNoEnd) doubts.push('its scheduler has no duration, so each thread has one iteration: write the duration here')
   const loops = isOnce || hasNoEnd ? 1 : asked
