@@ -90,6 +90,16 @@ describe('importing OpenAPI', () => {
     assert.deepEqual([steps.a.http, steps.b.http], ['/tasks/{{taskGid}}', '/jobs/{{jobId}}'])
   })
 
+  it('guesses an id only where the answer may be a map', () => {
+    const made = (answer: object) =>
+      read(spec({ '/things': { post: maker('make', answer) }, '/things/{id}': { delete: op('drop') } })).steps
+    assert.equal(made({ content: {} }).make.extract.thingId, 'json:$.id')
+    for (const answer of [json({ type: 'array', items: thing }), json({}, { example: [] }), json({ type: 'string' })]) {
+      const { make, drop } = made(answer)
+      assert.deepEqual([make.extract, drop.when], [undefined, HELD])
+    }
+  })
+
   it('holds back what would change other things, and gives it no id from a list', () => {
     const links = { owner: { operationId: 'dropUser', parameters: { id: '$response.body#/ownerId' } } }
     const { steps, suite, text } = read(
@@ -136,6 +146,18 @@ describe('importing OpenAPI', () => {
     })
     assert.equal(steps.b.http, '/b/{{a0}}?q=v-{{aEtag}}&r=7')
     assert.deepEqual([whole, leftOut.map(({ place }) => place)], [3, ['GET /a, link lost']])
+  })
+
+  it('tells of a link that does not fit its answer, and takes the first of a list for none of its own', () => {
+    const links = { drop: { operationId: 'drop', parameters: { id: '$response.body#/id' } } }
+    const linked = (schema: object) =>
+      read(
+        spec({ '/things': { post: maker('make', { ...json(schema), links }) }, '/old/{id}': { delete: op('drop') } }),
+      )
+    const { steps, comments } = linked({ type: 'array', items: thing })
+    assert.deepEqual([steps.make.extract, steps.drop.when], [{ thingId: 'json:$[0].id' }, HELD])
+    assert.match(comments.join(), /a list: it is that of the first/)
+    assert.match(linked(object({ name: {} })).comments.join(), /takes id from POST \/things, whose answer is not told/)
   })
 
   it('follows references into files and in circles, and none to a host', () => {

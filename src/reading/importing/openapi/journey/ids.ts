@@ -44,6 +44,12 @@ class Told {
     return [...new Set([...Object.keys(this.#schema.properties), ...Object.keys(mapOf(this.#example))])]
   }
 
+  /** It may be a map, and no field of that is known. */
+  get isUntold(): boolean {
+    const { type = 'object' } = this.#schema
+    return type === 'object' && isMap(this.#example ?? {}) && this.fields.length === 0
+  }
+
   get first(): Told | undefined {
     if (this.#schema.type !== 'array' && !Array.isArray(this.#example)) return undefined
     return new Told(this.#schema.items, listOf(this.#example)[0], this.#references)
@@ -91,9 +97,27 @@ export function chosenIdOf(maker: Operation, name: string, references: Reference
   return field === undefined ? undefined : { kind: 'chosen', field }
 }
 
+/** Not of a list that is answered, whose first may have been there before. */
 export function guessedId(maker: Operation, name: string, references: References): Id | undefined {
-  const isUntold = Told.of(maker, references).fields.length === 0
+  const { isUntold } = Told.of(maker, references)
   return isUntold && plain(name).endsWith('id') ? { kind: 'guessed', keys: ['id'] } : undefined
+}
+
+/** Where a link's pointer is to be followed, with a doubt where the specification tells of another answer than the link does. */
+export function linkedInAnswer(
+  from: Operation,
+  keys: readonly string[],
+  references: References,
+): { readonly keys: readonly string[]; readonly doubt?: string } {
+  const [key] = keys
+  const bodies = [...from.answers.values()].filter(({ content, schema }) => (content ?? schema) !== undefined)
+  // Of several, the link may be of another than the one that is read here.
+  if (key === undefined || /^\d+$/.test(key) || bodies.length !== 1) return { keys }
+  const { first, fields } = Told.of(from, references)
+  if (first !== undefined)
+    return { keys: ['0', ...keys], doubt: `a link takes ${key} from ${from.place}, a list: it is that of the first` }
+  if (fields.length === 0 || fields.includes(key)) return { keys }
+  return { keys, doubt: `a link takes ${key} from ${from.place}, whose answer is not told to have it` }
 }
 
 export function idInList(list: Operation, name: string, references: References): Id | undefined {

@@ -142,7 +142,8 @@ export class StepWriter {
 
   #take(stop: Stop, key: Parameter | 'body', notes: string[]): Value | undefined {
     const source = stop.sources.get(key)
-    const value = source && take(source, stop, key, this.taken.get(source.from)!, this.#names)
+    const around = { names: this.#names, references: this.#around.references }
+    const value = source && take(source, stop, key, this.taken.get(source.from)!, around)
     if (value?.value === undefined) {
       if (source) notes.push(`${source.from.operation.place} does not send what is to be taken from it`)
       return undefined

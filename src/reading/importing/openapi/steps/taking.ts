@@ -3,11 +3,11 @@
 import type { Written } from '../../common/importer.ts'
 import { collectionOf, collectionsIn } from '../journey/effects.ts'
 import { type Expression, evaluated, jsonPath } from '../journey/expressions.ts'
-import { fieldFor } from '../journey/ids.ts'
+import { fieldFor, linkedInAnswer } from '../journey/ids.ts'
 import type { Source, Stop } from '../journey/journey.ts'
 import { Filled, type Value } from '../requests/values.ts'
 import type { Parameter } from '../specification/operations.ts'
-import { valueAt } from '../specification/references.ts'
+import { type References, valueAt } from '../specification/references.ts'
 
 /** A step that is written, as later ones need it. */
 export interface Taken {
@@ -64,7 +64,13 @@ export function extractedBy(step: Written, how: unknown, newName: () => string):
   return name
 }
 
-export function take({ from, gives }: Source, to: Stop, key: Parameter | 'body', earlier: Taken, names: Names): Value {
+export function take(
+  { from, gives }: Source,
+  to: Stop,
+  key: Parameter | 'body',
+  earlier: Taken,
+  { names, references }: { readonly names: Names; readonly references: References },
+): Value {
   const extracted = (field: string, how: unknown) => extractedBy(earlier.step, how, () => names.of(from, field))
   if ('kind' in gives) {
     const said = `${key === 'body' ? key : key.name} is taken to be`
@@ -90,6 +96,7 @@ export function take({ from, gives }: Source, to: Stop, key: Parameter | 'body',
     }
   }
   const owned: boolean[] = []
+  let note: string | undefined
   const value = evaluated(gives.expression, from.operation, (expression) => {
     if (expression === undefined || expression.of === 'method') return from.operation.method
     if (expression.of === 'parameter') {
@@ -102,15 +109,15 @@ export function take({ from, gives }: Source, to: Stop, key: Parameter | 'body',
       owned.push(given instanceof Filled && namesMade(expression, from, to, key))
       return given
     }
-    owned.push(namesMade(expression, from, to, key))
+    const linked = expression.keys && linkedInAnswer(from.operation, expression.keys, references)
+    const meant = linked ? { ...expression, keys: linked.keys, extract: jsonPath(linked.keys) } : expression
+    note ??= linked?.doubt
+    owned.push(namesMade(meant, from, to, key))
     return new Filled({
-      name: extracted(
-        expression.keys?.at(-1) ?? expression.extract.replace(/^header:|^json:\$/, ''),
-        expression.extract,
-      ),
+      name: extracted(meant.keys?.at(-1) ?? meant.extract.replace(/^header:|^json:\$/, ''), meant.extract),
     })
   })
-  return { value, isOwn: key !== 'body' && owned.length > 0 && !owned.includes(false) }
+  return { value, isOwn: key !== 'body' && owned.length > 0 && !owned.includes(false), ...(note && { note }) }
 }
 
 /** The answer to a POST also has ids of what was there before, as that of its owner. */
