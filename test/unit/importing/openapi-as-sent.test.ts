@@ -51,4 +51,16 @@ describe('an operation of OpenAPI, as it is to be sent', () => {
     assert.deepEqual(of(posting({ schema: { properties } })).http.json, { a: '12', b: 5 })
     assert.match(of(posting({ example: { id: 2 ** 60 } })).comments.join(), /rounded/)
   })
+
+  it('is not sent after one that it needs and that an empty list has left out', () => {
+    const answer = (more: object) => ({ responses: { 200: more } })
+    const links = { owner: { operationId: 'owner', parameters: { name: '$response.body#/owner' } } }
+    const paths = {
+      '/a': { get: answer({ content: { 'application/json': { example: [{ id: 1 }] } } }) },
+      '/a/{id}': { get: answer({ links }) },
+      '/owners/{name}': { get: { operationId: 'owner' } },
+    }
+    const [, one, owner] = imported('api.json', { openapi: '3.1.0', paths }).suite.scenarios[0].steps[0].steps
+    assert.deepEqual([one.when, owner.when], ['{{aId}}', '{{aId}}'])
+  })
 })

@@ -86,7 +86,8 @@ export class StepWriter {
     const http = { method: operation.method, url, ...(Object.keys(headers).length > 0 && { headers }), ...keys }
 
     const held = this.#whyHeld(stop, parameters, elsewhere, body)
-    const listed = [...parameters.values()].findLast((one) => one.listed)?.listed
+    const before = [...stop.sources.values()].map(({ from }) => this.taken.get(from)!)
+    const listed = [...before, ...parameters.values()].findLast((one) => one.listed)?.listed
     const when = held
       ? `{{env.${SWITCH}}} == yes`
       : stop.effect === 'reads'
@@ -100,7 +101,7 @@ export class StepWriter {
     if (notes.length > 0) remarks.look(step, [...new Set(notes)].join('; '))
     else remarks.carried()
     this.accesses.set(step, access)
-    this.taken.set(stop, { step, parameters, body: body?.value, isHeld: held !== undefined })
+    this.taken.set(stop, { step, parameters, body: body?.value, isHeld: held !== undefined, listed })
     return step
   }
 

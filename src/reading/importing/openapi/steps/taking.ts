@@ -16,6 +16,8 @@ export interface Taken {
   readonly body: unknown
   /** It runs only when asked to. */
   readonly isHeld: boolean
+  /** It runs only where this value was found in a list. */
+  readonly listed: string | undefined
 }
 
 export class Names {
