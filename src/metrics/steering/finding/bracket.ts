@@ -6,6 +6,7 @@
 import type { Finding } from '../../../suite/contents/spec.ts'
 import type { LimitOutcome } from '../../documents/steering-document.ts'
 import { allowedRate } from '../judging/pilot.ts'
+import { brokenAtAnyRate, isRateUnproven } from './background.ts'
 import type { Attempt, Trial } from './trial.ts'
 
 /** The trials that no later one contradicts, the nearest to the limit first. */
@@ -54,7 +55,11 @@ function contradicts(one: Trial, other: Trial): boolean {
 const MOST_TRIALS = 100
 
 export function nextAttempt(trials: readonly Trial[], finding: Finding): Attempt | LimitOutcome {
+  if (brokenAtAnyRate(trials) !== null) return 'nothing'
   const next = attemptAfter(trials, finding)
+  const highest = Math.max(...trials.map(({ rate }) => rate))
+  if (next === 'found' && highest < finding.most && isRateUnproven(trials))
+    return { rate: allowedRate(2 * highest, finding), kind: 'proof' }
   // Nothing shorter would be believed there.
   const isAbove = typeof next !== 'string' && next.rate > (capacityOf(trials) ?? next.rate)
   return isAbove ? { ...next, kind: 'proof' } : next

@@ -1,6 +1,7 @@
 /** What the trials of a search come to. */
 
 import type { LimitReport } from '../../documents/steering-document.ts'
+import { brokenAtAnyRate } from './background.ts'
 import { bracketOf } from './bracket.ts'
 import type { Trial } from './trial.ts'
 
@@ -8,7 +9,8 @@ export function limitReport(
   trials: readonly Trial[],
   about: Pick<LimitReport, 'outcome' | 'scenario' | 'conditions'>,
 ): LimitReport {
-  const { held, broke } = bracketOf(trials)
+  const always = about.outcome === 'nothing' ? brokenAtAnyRate(trials) : null
+  const { held, broke } = always === null ? bracketOf(trials) : { held: [], broke: always.toReversed() }
   const [low] = held
   const surely = broke.find(({ sure }) => sure)
   const high = surely ?? broke[0]
@@ -36,6 +38,6 @@ export function limitReport(
           },
     by: high === undefined ? null : high.generator === undefined ? 'target' : 'generator',
     ...about,
-    trials: trials.map(({ kind: _, done: __, isNear: ___, ...trial }) => trial),
+    trials: trials.map(({ kind: _, done: __, isNear: ___, shares: ____, ...trial }) => trial),
   }
 }

@@ -4,13 +4,13 @@ import type { Finding } from '../../../suite/contents/spec.ts'
 import type { LimitOutcome, SteeringCondition, SteeringReport } from '../../documents/steering-document.ts'
 import { ended } from '../../windows/window.ts'
 import { allowedRate, type Pilot, withUnit } from '../judging/pilot.ts'
-import { isDraining, type SteeredSecond } from '../judging/seconds.ts'
+import { hasLeftovers, isDraining, type SteeredSecond } from '../judging/seconds.ts'
 import { Stretch } from '../judging/stretch.ts'
 import { bracketOf, nextAttempt } from './bracket.ts'
 import { limitReport } from './limit-report.ts'
 import { type Attempt, judge, type Trial, type TrialKind } from './trial.ts'
 
-/** A rest is at this part of the rate that held, for so many seconds at most. */
+/** A rest is at this part of the rate that held, for so many seconds at most in which no backlog shrinks. */
 const REST_PART = 0.25
 const REST_SECONDS = 60
 
@@ -25,6 +25,8 @@ export class Search implements Pilot {
   #next: Attempt | { readonly rate: number; readonly kind: 'rest' } | LimitOutcome
   /** Seconds at this rate that were not yet fit to begin a trial with. */
   #waited = 0
+  /** The fewest requests that were in flight in this rest. */
+  #fewest = Number.POSITIVE_INFINITY
 
   constructor(finding: Finding, conditions: readonly SteeringCondition[]) {
     this.#finding = finding
@@ -93,7 +95,10 @@ export class Search implements Pilot {
     }
     if (trial.broke !== null || kind === 'proof') stretch.reset()
     const rest = trial.broke === null || trial.isNear || typeof this.#next === 'string' ? null : this.#restingRate()
-    if (rest !== null) this.#next = { rate: allowedRate(rest, this.#finding), kind: 'rest' }
+    if (rest === null) return
+    this.#next = { rate: allowedRate(rest, this.#finding), kind: 'rest' }
+    this.#waited = 0
+    this.#fewest = Number.POSITIVE_INFINITY
   }
 
   /** Null where a rest is of no use: nothing has held, and the target is not well at a rate that cannot have harmed it. */
@@ -101,6 +106,9 @@ export class Search implements Pilot {
     const [low] = bracketOf(this.#trials).held
     if (low !== undefined) return REST_PART * low.rate
     const rate = REST_PART * REST_PART * this.#rate
+    // It has worked at first, so it may be the search that has buried it.
+    const done = this.#trials.find((trial) => trial.done !== null)?.done
+    if (done != null) return Math.min(rate, REST_PART * done)
     return this.#trials.length === 1 && rate > this.#finding.least ? rate : null
   }
 
@@ -111,8 +119,10 @@ export class Search implements Pilot {
     const isBroken = stretch.growth > 0 || stretch.gauges.some((gauge) => gauge.isBroken)
     stretch.reset()
     const isWell = ended(second.requests) > 0 && !isBroken && !isDraining(second, this.lagMs)
-    if (!isWell && ++this.#waited < REST_SECONDS) return
     const hasHeld = this.#trials.some(({ broke }) => broke === null)
+    if (second.inFlight < this.#fewest) [this.#fewest, this.#waited] = [second.inFlight, 0]
+    const isReady = isWell && !(hasHeld && hasLeftovers(second, this.lagMs))
+    if (!isReady && ++this.#waited < REST_SECONDS) return
     this.#next = isWell || !hasHeld ? nextAttempt(this.#trials, this.#finding) : 'unrecovered'
   }
 

@@ -11,12 +11,23 @@ import type { Stretch } from '../judging/stretch.ts'
  */
 export type TrialKind = 'climb' | 'probe' | 'proof'
 
+/** Of one condition in a trial. */
+export interface Share {
+  readonly bad: number
+  readonly all: number
+  /** The part that may be bad; 0 where a count does not tell whether it is kept. */
+  readonly allowed: number
+  /** It has ended the trial. */
+  readonly isBroken: boolean
+}
+
 export interface Trial extends LimitTrial {
   readonly kind: TrialKind
   /** Iterations a second that succeeded, where a rate broke and that was less than it: a guess of the limit. */
   readonly done: number | null
   /** A latency was close to its bound, on either side, and no queue grew: the limit is near. */
   readonly isNear: boolean
+  readonly shares: readonly Share[]
 }
 
 const CLIMB_SECONDS = 2
@@ -62,6 +73,10 @@ export function judge(
     ...(generator && { generator }),
     room: stretch.hasRoom,
     done: broken !== null && pace.done > 0 && pace.done < 0.95 * attempt.rate - 1 ? pace.done : null,
+    shares: gauges.map((gauge) => {
+      const { bad, all, allowed, planned } = gauge
+      return { bad, all, allowed: planned?.expression.aggregation === 'avg' ? 0 : allowed, isBroken: gauge === broken }
+    }),
     isNear: worst.isTime && Math.abs((worst.ratio ?? 0) - 1) < NEAR && !stretch.isFallingBehind && !stretch.isShort,
   }
 }
@@ -74,11 +89,13 @@ function outcomeOf(stretch: Stretch, kind: TrialKind, longest: number): Outcome 
   if (clearly !== undefined) return { broken: clearly, sure: true }
   if (stretch.isFallingBehind && (isOver || stretch.growth > STEEP))
     return { broken: broken[0] ?? 'behind', sure: true }
+  if (isOver && stretch.isSlowingDown) return { broken: broken[0] ?? 'behind', sure: true }
   if (stretch.isClearlyShort || (isOver && stretch.isShortAgain)) return { broken: broken[0] ?? 'short', sure: true }
   // At the low rates of the way up, two failures by chance are more than 1 %.
   const counted = broken.filter(({ excess }) => kind !== 'climb' || excess.isBeyondChance)
   const lasting = counted.find(({ excess }) => isOver || excess.inARow >= BAD_IN_A_ROW)
   if (lasting !== undefined) return { broken: lasting, sure: false }
+  if (isOver && stretch.isLosing) return { broken: 'behind', sure: true }
   const isCalm = stretch.growth === 0 && !stretch.isShort
   const held = { broken: null, sure: isCalm && seconds >= FEWEST_SECONDS && gauges.every(isSurelyKept) }
   if (isOver) return held

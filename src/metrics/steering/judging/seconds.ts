@@ -135,3 +135,16 @@ export function isDraining({ requests, inFlight }: SteeredSecond, lagMs: number)
     ended(requests) <= requests.sent * (1 + lagMs / WINDOW_MS)
   return ended(requests) > 1.1 * requests.sent + 2 && !isBunched
 }
+
+/**
+ * Whether far more is in flight than this rate explains: requests of an earlier one that get no answer. When their time is
+ * over they would count as failures of a later rate, and as answers that hide what that loses.
+ *
+ * @param lagMs how long requests took at a good rate
+ */
+export function hasLeftovers(second: SteeredSecond, lagMs: number): boolean {
+  const { requests, inFlight } = second
+  // What is answered well after a long time was slow, and not lost.
+  const usual = (requests.sent * Math.max(lagMs, requests.failed === 0 ? second.lagMs : 0)) / WINDOW_MS
+  return inFlight > usual + 3 * Math.sqrt(usual) + 3 + requests.sent / 5
+}

@@ -10,9 +10,13 @@ import { Excess } from './excess.ts'
 import { Gauge } from './gauge.ts'
 import type { SteeredSecond } from './seconds.ts'
 
-/** Parts of a second's requests that may stay without an answer, and of its arrivals that may stay unsent. */
+/** Parts of a second's requests that may stay without an answer, and of its arrivals that may be dropped, or not be sent in it. */
 const UNANSWERED = 0.005
+const DROPPED = 0.005
 const UNSENT = 0.02
+
+/** By so many milliseconds a second, a queue makes latencies grow that gets 1 % more than it works off. */
+const SLOWING_MS = 10
 
 /** From this part of a bound on, it is lateness that has broken it. */
 const LATE_PART = 0.25
@@ -22,6 +26,7 @@ const QUEUED = 3
 
 /** So many seconds are "lately". */
 const LAST = 3
+const LAST_FOR_LOSSES = 10
 
 class Sums {
   seconds = 0
@@ -36,6 +41,9 @@ class Sums {
   starved = 0
   readonly backlog = new Excess()
   readonly shortfall = new Excess()
+  readonly slowing = new Excess()
+  /** By how many those in flight became more, in each of the last seconds. */
+  readonly piled: number[] = []
   readonly last: Pick<SteeredSecond, 'iterations' | 'requests' | 'lagMs'>[] = []
 }
 
@@ -68,8 +76,10 @@ export class Stretch {
     if (second.busy >= BUSY_THOUSANDTHS) sums.busy++
     if (second.starved >= STARVED_THOUSANDTHS) sums.starved++
     sums.backlog.add((1 - UNANSWERED) * requests.sent - ended(requests))
-    sums.shortfall.add((1 - UNSENT) * planned - iterations.sent - 1)
+    sums.shortfall.add(Math.max((1 - UNSENT) * planned - iterations.sent - 1, iterations.dropped - DROPPED * planned))
+    if (sums.seconds > 1) sums.slowing.add(lagMs - sums.last.at(-1)!.lagMs - SLOWING_MS)
     if (sums.last.push({ iterations, requests, lagMs }) > LAST) sums.last.shift()
+    if (sums.piled.push(requests.sent - ended(requests)) > LAST_FOR_LOSSES) sums.piled.shift()
     this.#lateness.add(second.lateness)
     for (const [index, reading] of second.readings.entries()) this.gauges[index]!.add(reading)
   }
@@ -102,6 +112,19 @@ export class Stretch {
     const { sent, answered, seconds, backlog, last } = this.#sums
     const lately = middleOf(last.slice(1).map(({ requests }) => requests.sent - ended(requests)))
     return this.growth > 0 && backlog.isClear && lately >= (sent - answered) / seconds / 2
+  }
+
+  /** Whether requests pile up to the end, if unsteadily: as those do that are lost now and then. */
+  get isLosing(): boolean {
+    const { sent, answered, seconds, piled } = this.#sums
+    const lately = piled.reduce((sum, count) => sum + count, 0) / piled.length
+    return seconds > piled.length && this.growth > 0 && lately >= (sent - answered) / seconds / 2
+  }
+
+  /** Whether latencies grow steadily: that shows a queue which is lost among the many requests in flight at a slow target. */
+  get isSlowingDown(): boolean {
+    const { slowing } = this.#sums
+    return slowing.sum > 0 && slowing.isClear
   }
 
   /**

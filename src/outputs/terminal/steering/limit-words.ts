@@ -2,6 +2,7 @@
 
 import {
   type GeneratorSign,
+  hasLimit,
   KEEPING_UP,
   type LimitReport,
   type LimitTrial,
@@ -40,7 +41,8 @@ export function limitSentence(limit: LimitReport, final = true): string {
     return [outcome === 'nothing' ? 'no rate holds' : 'no rate has held yet', ...after].join('; ')
   }
   const rate = formatRate(holds.rate)
-  if (outcome === 'most') return `holds ${rate}, the most that it may try: the limit is higher`
+  if (outcome === 'most')
+    return `holds ${rate}, the most that it may try${hasLimit(limit) ? ': the limit is higher' : ', by what was measured'}`
   if (outcome === 'unrecovered') return [`held ${rate}, and did not recover from more`, ...after].join('; ')
   if (outcome === 'unfinished') {
     return [
@@ -96,13 +98,18 @@ export function limitNotes(limit: LimitReport, final = true): string[] {
     ...(isFound ? [`${method}; ${formatRate(holds.rate)} held for ${holds.seconds} s`, sureWords(holds, by)] : []),
     ...(sign === undefined ? [] : [`to find the target's limit, ${SIGNS[sign][1]}`]),
     ...(final && outcome === 'unfinished'
-      ? ['a search that was not stopped needs more time, or more rows of data, or a wider precision']
+      ? ['to come to its end a search needs more time or rows of data, or a wider precision']
       : []),
-    ...(outcome === 'nothing' && trials[0]!.observed[0] !== null
-      ? ['a target that is slow at first needs a warmup']
-      : []),
+    ...(outcome === 'nothing' ? whyNothing(limit) : []),
     ...(final ? unjudged(limit) : []),
   ]
+}
+
+function whyNothing({ trials, broke, conditions }: LimitReport): string[] {
+  const isChance = trials.some((trial) => trial.broke === null && trial.rate <= (broke?.rate ?? 0))
+  const isTime = conditions.some(({ text, expression }) => text === broke?.threshold && !expression.startsWith('rate'))
+  if (isChance) return ['it is not the load: it was much the same at every rate, and trials that held were lucky']
+  return [isTime ? 'a target that is slow at first needs a warmup' : 'see what one request gets: vajra try']
 }
 
 function sureWords({ low, high }: NonNullable<LimitReport['holds']>, by: LimitReport['by']): string {
