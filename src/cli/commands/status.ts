@@ -1,5 +1,5 @@
 import type { NodesDocument, RunDocument } from '../../api/ports/node-port.ts'
-import { GOING_ON } from '../../metrics/history/outcome.ts'
+import { GOING_ON, limitOutcome } from '../../metrics/history/outcome.ts'
 import { writtenTags } from '../../metrics/history/run-tags.ts'
 import { printable } from '../../outputs/terminal/style.ts'
 import { formatDuration } from '../../suite/notation/units.ts'
@@ -83,6 +83,7 @@ function runText(run: RunDocument): string {
     )
   }
   if (run.complete !== null) facts.push(['report', run.complete ? 'complete' : 'incomplete'])
+  if (run.figures?.limit !== undefined) facts.push(['limit', limitOutcome(run.figures.limit).word])
   if (run.thresholdsOk !== null) facts.push(['thresholds', run.thresholdsOk ? 'hold' : 'crossed'])
   for (const output of run.outputs ?? []) facts.push(['output', outputText(output)])
   if (run.tags !== undefined) facts.push(['tags', writtenTags(run.tags).join(', ')])

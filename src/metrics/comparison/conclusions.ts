@@ -3,6 +3,8 @@
 import { formatRunTime } from '../../suite/notation/format.ts'
 import type { ComparisonDocument, Difference } from '../documents/comparison-document.ts'
 import type { Report } from '../documents/report-document.ts'
+import { foundLimit } from '../history/key-figures.ts'
+import { limitOutcome } from '../history/outcome.ts'
 import { comparedParts } from './compared-parts.ts'
 import { differenceWords } from './difference-words.ts'
 import { LEAST_MS } from './differences.ts'
@@ -69,6 +71,7 @@ export function notesOn(
   return [
     before.runId === after.runId && 'The run is compared with itself.',
     before.suite !== after.suite && `The runs are of different suites: ${before.suite} and ${after.suite}.`,
+    limitNote(before, after),
     ...runNotes(before, 'the run before'),
     ...runNotes(after, 'the run after'),
     changed.length > 0 && `The load of ${changed.join(', ')} was not the same: a difference may come from that.`,
@@ -85,6 +88,14 @@ export function notesOn(
     rows.some(({ metric, before, verdict }) => metric === 'p50' && verdict === 'same' && before < 10 * LEAST_MS.p50) &&
       `Some answers are very quick, and medians within ${LEAST_MS.p50} ms of each other count as the same.`,
   ].filter((note) => note !== false)
+}
+
+function limitNote({ limit: before }: Told, { limit: after }: Told): string | false {
+  const [one, other] = [before, after].map((limit) => (limit ? limitOutcome(foundLimit(limit)).word : 'not searched'))
+  return (
+    (before ?? after) !== undefined &&
+    `The limit before: ${one}; after: ${other}. The figures of a search are of all its rates, overloads included.`
+  )
 }
 
 function runNotes({ status, complete, degraded, generatorSaturated, totals }: Told, name: string): (string | false)[] {

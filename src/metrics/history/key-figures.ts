@@ -54,7 +54,7 @@ export function keyFigures(report: Pick<Report, 'totals' | 'thresholds' | 'gener
   return report.limit === undefined ? figures : { ...figures, limit: foundLimit(report.limit) }
 }
 
-function foundLimit(limit: LimitReport): FoundLimit {
+export function foundLimit(limit: LimitReport): FoundLimit {
   const rate = hasLimit(limit) ? limit.holds!.rate : null
   return { rate, atLeast: rate !== null && limit.by !== 'target' }
 }

@@ -43,7 +43,7 @@ export function outcomeOf({ status, degraded, complete, thresholdsOk, figures }:
 }
 
 /** A search overloads on purpose, and leaves out the seconds of a lost node: what it has found says the most. */
-function limitOutcome({ rate, atLeast }: FoundLimit): Outcome {
+export function limitOutcome({ rate, atLeast }: FoundLimit): Outcome {
   if (rate === null) return outcome('not found', 'bad', 'The search has found no limit.')
   return atLeast
     ? outcome(

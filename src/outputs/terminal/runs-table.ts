@@ -1,7 +1,7 @@
 /** The table of `vajra runs`: fitted to a terminal, or whole, a line a run, for whatever reads it through a pipe. */
 
 import { failedPart, type KeyFigures } from '../../metrics/history/key-figures.ts'
-import { type ListedRun, outcomeOf } from '../../metrics/history/outcome.ts'
+import { type ListedRun, limitOutcome, outcomeOf } from '../../metrics/history/outcome.ts'
 import { type RunTags, writtenTags } from '../../metrics/history/run-tags.ts'
 import { formatCount, formatMs, formatPercent, formatRate, formatRunTime } from '../../suite/notation/format.ts'
 import { type Alignment, truncate, widthOf, wrap } from './layout.ts'
@@ -54,7 +54,7 @@ const WHOLE = [
   left('thresholds', (run) => verdict(run.thresholdsOk, 'hold', 'crossed')),
   left('coverage', (run) => verdict(run.complete, 'complete', 'incomplete')),
   ...FIGURES,
-  left('remarks', remarksOn),
+  left('remarks', (run) => [searchOf(run), remarksOn(run)].filter(Boolean).join(', ')),
 ]
 
 /** Columns in the order in which they give way on a narrow terminal. */
@@ -104,6 +104,10 @@ function columnsWithin(width: number, runs: readonly RunsTableRow[], oneSuite: b
     if ([...widths.values()].reduce((sum, one) => sum + 2 + one) > width) widths.delete(head)
   }
   return all.filter(({ head }) => widths.has(head))
+}
+
+function searchOf({ figures }: RunsTableRow): string {
+  return figures?.limit === undefined ? '' : `limit: ${limitOutcome(figures.limit).word}`
 }
 
 function remarksOn({ baseline, pinned, tags, note }: RunsTableRow): string {

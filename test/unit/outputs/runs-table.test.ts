@@ -43,6 +43,11 @@ describe('the table of runs', () => {
     }
   })
 
+  it('tells a pipe what a search has found', () => {
+    const search = { ...ended, figures: { ...figures, limit: { rate: null, atLeast: false } } }
+    assert.match(renderRuns([search], { colour: false }), /limit: not found/)
+  })
+
   it('calls no run passed that cannot be trusted, or had no thresholds', () => {
     const changes = {
       crossed: { figures: { ...figures, crossed: 1 }, thresholdsOk: false, degraded: true },

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict'
 import { seededRandom } from '../../../src/base/random.ts'
 import { verdictOf } from '../../../src/cli/following/exit-codes.ts'
+import { notesOn } from '../../../src/metrics/comparison/conclusions.ts'
 import { KEEPING_UP, SENDING } from '../../../src/metrics/documents/steering-document.ts'
 import { keyFigures } from '../../../src/metrics/history/key-figures.ts'
 import { renderJunit } from '../../../src/outputs/junit/junit.ts'
@@ -61,6 +62,8 @@ describe('the search for a limit', function () {
       { text: 'p(95)<200ms', chart: 'latency', value: 200 },
       { text: 'failed<1%', chart: 'failures', value: 0.01 },
     ])
+    const [note] = notesOn({ ...report, runId: 'other' }, report, [], { totals: [], steps: [], unmatched: [] })
+    assert.match(note!, /^The limit before: holds 143\/s; after: holds 143\/s/)
     assert.deepEqual(keyFigures(report).limit, { rate: 143, atLeast: false })
   })
 

@@ -60,12 +60,11 @@ export function planText(given: GivenSuite, allowance: Allowance): string {
   ].join('\n')
 }
 
-/** A run that is `completed` may have gone badly, or found a limit: that stands beside it. */
+/** A run that is `completed` may have gone badly: that stands beside it. */
 export function runsText(runs: readonly RunsTableRow[]): string {
   const rows = runs.map((run) => {
     const { word, tone } = outcomeOf(run)
-    const isTold = tone === 'bad' || run.figures?.limit !== undefined
-    return isTold && word !== run.status ? { ...run, status: `${run.status}: ${word}` } : run
+    return tone === 'bad' && word !== run.status ? { ...run, status: `${run.status}: ${word}` } : run
   })
   return renderRuns(rows, { colour: false })
 }
