@@ -118,7 +118,9 @@ export class Stretch {
   get isLosing(): boolean {
     const { sent, answered, seconds, piled } = this.#sums
     const lately = piled.reduce((sum, count) => sum + count, 0) / piled.length
-    return seconds > piled.length && this.growth > 0 && lately >= (sent - answered) / seconds / 2
+    // Where answers come in bunches, the last one may just be due.
+    const isBunch = sent - answered <= 2 * Math.max(...piled.map(Math.abs))
+    return seconds > piled.length && this.growth > 0 && !isBunch && lately >= (sent - answered) / seconds / 2
   }
 
   /** Whether latencies grow steadily: that shows a queue which is lost among the many requests in flight at a slow target. */
