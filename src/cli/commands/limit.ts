@@ -39,7 +39,7 @@ export const limit = defineCommand({
   name: 'limit',
   summary: 'find the highest rate that a target holds',
   description:
-    'Doubles the rate, from 10/s or that of the suite, until a condition breaks; closes in, and proves the rate that it has found. It overloads the target on purpose, with up to twice the last rate that held: say --most where that may do harm. In this process, or with --node on a mesh. The exit code is 99 when no rate holds, and 102 when the time is over first.',
+    'Doubles the rate, from 10/s or that of the suite, until a condition breaks; closes in to 2.5 %, and proves the rate that it has found for 20s, all within 10m unless flags say otherwise. It overloads the target on purpose, with up to twice the last rate that it bore: say --most where that may do harm. In this process, or with --node on a mesh. The exit code is 99 when no rate holds, and 102 when the time is over first.',
   positionals: [{ name: 'suite', describe: 'YAML or JSON file, - for stdin, a script (.ts, .js), or a URL' }],
   flags: FLAGS,
   typedFlags: [...SEARCH_FLAGS, ...URL_FLAGS, ...SUITE_FLAGS, 'trace', 'tag'],

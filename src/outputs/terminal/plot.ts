@@ -3,7 +3,7 @@
  * sequential scenarios stand one after the other. Each column shows its highest value.
  */
 
-import type { Suite } from '../../suite/contents/spec.ts'
+import { type Suite, steeringOf } from '../../suite/contents/spec.ts'
 import { type PlannedLoad, type PlannedSeries, plannedLoad } from '../../suite/load/planned/planned-load.ts'
 import { formatDuration } from '../../suite/notation/units.ts'
 import { pad, truncate, widthOf, wrap } from './layout.ts'
@@ -77,6 +77,9 @@ export function renderPlot(suite: Suite, { width, colour, unicode }: PlotOptions
   const marks = marksOf(planned, columns)
   const margin = ' '.repeat(labels + 2)
   const axes = charts.map((chart) => axis(chart, planned, labels, marks, characters))
+  const steered = suite.scenarios
+    .filter(({ load }) => steeringOf(load))
+    .map(({ name }) => `Of ${printable(name)} the first rate is drawn: it follows the target from there.`)
   const hasWarmup = axes.some((line) => line.includes(characters.warmup))
   return [
     ...charts.flatMap((chart, index) => [
@@ -85,7 +88,7 @@ export function renderPlot(suite: Suite, { width, colour, unicode }: PlotOptions
       axes[index]!,
     ]),
     `${margin}${timeLabels(marks, columns)}`,
-    ...legend(planned.stepMs, hasWarmup ? characters.warmup : null).flatMap((sentence) =>
+    ...[...legend(planned.stepMs, hasWarmup ? characters.warmup : null), ...steered].flatMap((sentence) =>
       wrap(sentence, width).map(style.dim),
     ),
   ]

@@ -55,6 +55,8 @@ export function writeLoads(
       }
       const changed = changedScenario(scenario, withoutOnce(scenario.load, own), own)
       notices.push(...countNotices(changed, own))
+      if (isSteered(scenario.load) && !isSteered(mapOf(changed.load)))
+        notices.push(`scenario ${scenario.name} has a constant load now, in place of one that follows the target`)
       return changed
     }),
   }
