@@ -11,6 +11,8 @@ const MOST_CANDIDATES = 48
 /** What a split must explain, in variances of a point: less than a change must. */
 const LEAST_GAIN = 15
 
+const ROUNDS = 3
+
 export interface Split {
   readonly at: number
   /** The sum of squares that two means explain, and one does not: the square of the CUSUM statistic. */
@@ -22,13 +24,14 @@ export interface Split {
 export function candidatesIn({ values, shortest, least }: Series): number[] {
   const sums = runningSums(values)
   const needed = LEAST_GAIN * varianceOf(values)
+  const matters = ({ gain, difference }: Split) => gain > needed && Math.abs(difference) >= least
   const splits: (Split & { readonly stretch: Stretch })[] = []
   for (let length = values.length; length >= 2 * shortest; length = Math.floor(length / 2)) {
     for (let from = 0, isLast = false; !isLast; from += Math.ceil(length / 2)) {
       isLast = from + length >= values.length
       const stretch: Stretch = isLast ? [values.length - length, values.length] : [from, from + length]
       const split = bestSplit(sums, stretch, shortest)
-      if (split.gain > needed && Math.abs(split.difference) >= least) splits.push({ ...split, stretch })
+      if (matters(split)) splits.push({ ...split, stretch })
     }
   }
   const chosen: number[] = []
@@ -36,7 +39,26 @@ export function candidatesIn({ values, shortest, least }: Series): number[] {
     const isTaken = chosen.some((one) => (one > stretch[0] && one < stretch[1]) || Math.abs(one - at) < shortest)
     if (!isTaken && chosen.push(at) === MOST_CANDIDATES) break
   }
-  return chosen.sort((a, b) => a - b)
+  chosen.sort((a, b) => a - b)
+  return settled(chosen, sums, shortest, matters)
+}
+
+/**
+ * No stretch of the set need have an edge to itself where others are near, so it is missed, or its candidate is beside it. That
+ * would spoil the test of its neighbour, and so one after the other. Each moves to the best place between its neighbours, and
+ * what lies between two is split again.
+ */
+function settled(places: number[], sums: Float64Array, shortest: number, matters: (split: Split) => boolean): number[] {
+  const between = (one: number, other: number): Stretch => [places[one] ?? 0, places[other] ?? sums.length - 1]
+  for (let round = 0; round < ROUNDS; round++) {
+    for (const index of places.keys()) places[index] = bestSplit(sums, between(index - 1, index + 1), shortest).at
+    for (let index = places.length; index >= 0 && places.length < MOST_CANDIDATES; index--) {
+      const [from, to] = between(index - 1, index)
+      const split = to - from >= 2 * shortest ? bestSplit(sums, [from, to], shortest) : undefined
+      if (split !== undefined && matters(split)) places.splice(index, 0, split.at)
+    }
+  }
+  return places
 }
 
 /** @param shortest points on either side; the stretch has twice as many at least */

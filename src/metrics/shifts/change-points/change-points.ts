@@ -7,7 +7,7 @@ import { bestSplit, candidatesIn } from './candidates.ts'
 import { evidenceFor, isTowering } from './evidence.ts'
 import { ln } from './logarithm.ts'
 import { type ChangePoint, isRise, runningSums, type Series, type Stretch } from './series.ts'
-import { courseOf, isOneSlope, shapeOf } from './shape.ts'
+import { courseOf, isOneSlope, SUDDEN, shapeOf } from './shape.ts'
 
 /** Points on either side that a change is judged by, where there are as many; and so many times those of its shorter side. */
 const REACH = 60
@@ -39,8 +39,9 @@ export function changePointsIn(series: Series, chance: number): ChangePoint[] {
   const all = candidates.map((at) => unproven(at, 0))
   const judge = (index: number) => {
     const one = all[index]
-    if (one !== undefined)
-      all[index] = judged(series, sums, roomOf(series, all[index - 1], one, all[index + 1]), needed)
+    if (one === undefined) return
+    const room = roomOf(series, all[index - 1], one, all[index + 1])
+    if (room[0] !== one.room[0] || room[1] !== one.room[1]) all[index] = judged(series, sums, room, needed)
   }
   const nextToGo = () => (all.every(({ holds }) => holds) ? stairOf(all, series) : weakestOf(all))
   for (let known = -1; known !== all.length; ) {
@@ -48,8 +49,8 @@ export function changePointsIn(series: Series, chance: number): ChangePoint[] {
     for (const index of all.keys()) judge(index)
     for (let weakest = nextToGo(); weakest >= 0; weakest = nextToGo()) {
       all.splice(weakest, 1)
-      judge(weakest - 1)
-      judge(weakest)
+      // Its neighbours may move, which changes what they and theirs are judged by.
+      for (const offset of [-1, 0, -1, -2, 1]) judge(weakest + offset)
     }
   }
   return joined(all, series.shortest)
@@ -106,23 +107,22 @@ function judged(series: Series, sums: Float64Array, room: Stretch, needed: numbe
   const course = courseOf(passage, values.length)
   const tested = evidenceFor(values, course, at - first) - needed - (isGradual ? FOR_GRADUAL : 0)
   const margin = Math.min(
-    tested < 0 && isGradual && isTowering(values, course) ? 0 : tested,
+    tested < 0 && isTowering(values, course, isGradual, series.large) ? 0 : tested,
     (series.counted?.([first, at], [at, last]) ?? Infinity) - needed,
   )
   const isVague = isGradual || Math.min(at - first, last - at) < BRIEF * shortest
   return { at, from, to, before, after, room, margin, holds: margin >= 0 && series.differ(before, after, isVague) }
 }
 
-/** A curve is found as several slopes that follow each other, and is one change. */
+/** A curve is found as several slopes that follow each other, its steep beginning as a jump, and is one change. */
 function joined(all: readonly ChangePoint[], shortest: number): ChangePoint[] {
   const changes: ChangePoint[] = []
   for (const { from, to, before, after } of all) {
     const last = changes.at(-1)
     const goesOn =
       last !== undefined &&
-      last.to > last.from &&
       to > from &&
-      from - last.to <= shortest &&
+      from - last.to <= (last.to > last.from ? shortest : SUDDEN) &&
       after > before === isRise(last)
     if (goesOn) changes[changes.length - 1] = { ...last, to, after }
     else changes.push({ from: Math.max(from, last?.to ?? 0), to: Math.max(to, last?.to ?? 0), before, after })

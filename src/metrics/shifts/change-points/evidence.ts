@@ -13,7 +13,7 @@ const MOST_BLOCKS = 100
 /** The constant, the value before, and the course at both. */
 const PARAMETERS = 4
 
-const TOWERING = { deviations: 10, points: 15 }
+const TOWERING = { deviations: 10, points: 15, ofLarge: 3 }
 
 /** No value is believed to be more exact, as a variance. */
 export const LEAST_VARIANCE = 1e-5
@@ -37,13 +37,17 @@ export function evidenceFor(values: Float64Array, course: Float64Array, at: numb
 
 /**
  * Whether a change towers over all scatter around its course. The test cannot see a smooth climb, however high: each of its
- * values is explained by the one before.
+ * values is explained by the one before. Nor has it much to go by between two other changes.
+ *
+ * @param large a height that needs less
  */
-export function isTowering(values: Float64Array, course: Float64Array): boolean {
-  if (values.length < TOWERING.points) return false
+export function isTowering(values: Float64Array, course: Float64Array, isGradual: boolean, large: number): boolean {
+  if (values.length <= PARAMETERS) return false
   const left = squaresOf(residuals(values, [course])) + values.length * LEAST_VARIANCE
-  const squaredHeight = (squaresOf(residuals(values, [])) - left) / squaresOf(residuals(course, []))
-  return squaredHeight >= (TOWERING.deviations * TOWERING.deviations * left) / (values.length - PARAMETERS)
+  const height = Math.sqrt((squaresOf(residuals(values, [])) - left) / squaresOf(residuals(course, [])))
+  const deviations = height / Math.sqrt(left / (values.length - PARAMETERS))
+  if (height >= large) return deviations >= TOWERING.ofLarge
+  return isGradual && values.length >= TOWERING.points && deviations >= TOWERING.deviations
 }
 
 function inBlocks(values: Float64Array, size: number, at: number): Float64Array {

@@ -10,6 +10,8 @@ export interface Series {
   readonly shortest: number
   /** No difference of values below this can matter. */
   readonly least: number
+  /** A difference of values that noise does not wander by. */
+  readonly large: number
   /** What is told of a stretch: milliseconds, or a part. */
   level(stretch: Stretch): number
   /**

@@ -14,7 +14,7 @@ const BETTER_THAN_LINE = 7
 const ON_A_LINE = 30
 
 /** Points that a sudden change may take: its second is partly old and partly new, and answers take their time. */
-const SUDDEN = 2
+export const SUDDEN = 2
 
 const MOST_CORRELATION = 0.9
 const ROUNDS = 3

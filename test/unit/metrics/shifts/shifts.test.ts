@@ -52,6 +52,22 @@ describe('what stands out', () => {
     ])
   })
 
+  it('loses no episode among others that are near', () => {
+    for (const seed of [3, 4, 7]) {
+      const factor = ofPay((second) => (second % 30 >= 20 && second % 30 < 28 && second < 60 ? 3 : 1))
+      assert.deepEqual(told(run({ seed, factor })), ['slower pay 20-28', 'slower pay 50-58'])
+    }
+    assert.deepEqual(
+      told(run({ failing: ofPay((second) => (second % 20 >= 15 ? 1 : 0), 0) })),
+      ['15-20', '35-40', '55-60', '75-80'].map((times) => `more-failures pay ${times}`),
+    )
+  })
+
+  it('tells a large climb that is no straight line, as that of a queue', () => {
+    const factor = ofPay((second) => 1 + 2 * Math.max(0, second - 45))
+    assert.match(told(run({ seed: 7, factor })).join(), /^slower pay 4\d~\d+$/)
+  })
+
   it('passes over a spike, warming up, a small change, and one of less than a millisecond', () => {
     for (const factor of [
       between(40, 43, 50),
