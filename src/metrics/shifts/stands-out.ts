@@ -12,7 +12,7 @@ import type { Grid } from './cells.ts'
 import { Meanwhile, onsetOf, type RunCourse } from './meanwhile.ts'
 import { isSteady } from './steady.ts'
 import type { StepChange, WatchedStep } from './step-changes.ts'
-import { briefWords, shiftWords } from './words.ts'
+import { briefWords, isOfLatency, shiftWords } from './words.ts'
 
 const MOST = { shifts: 8, steps: 10, circumstances: 4 }
 
@@ -37,7 +37,9 @@ export function standsOut(
     const [largest] = group
     const { kind, at, reachedAt, until } = largest
     const changing = new Set(
-      changes.filter((one) => one.kind === kind && overlap(one, largest, nearMs)).map(({ step }) => step),
+      changes
+        .filter((one) => isOfLatency(one.kind) === isOfLatency(kind) && overlap(wholeOf(one), wholeOf(largest), nearMs))
+        .map(({ step }) => step),
     )
     const steady = steps.filter((step) => !changing.has(step) && isSteady(step.cells, grid, largest))
     const said = {
@@ -105,6 +107,11 @@ type Passage = Pick<StepChange, 'at' | 'reachedAt'>
 
 function beginningOf({ at, reachedAt }: Passage): Passage {
   return { at, reachedAt: onsetOf(at, reachedAt) }
+}
+
+/** All the time that its sentence speaks of. */
+function wholeOf({ at, until = Infinity }: StepChange): Passage {
+  return { at, reachedAt: until }
 }
 
 function overlap(one: Passage, other: Passage, nearMs: number): boolean {

@@ -4,6 +4,7 @@ import { type RunMs, WINDOW_MS } from '../../base/clock.ts'
 import type { Cells, Grid } from './cells.ts'
 import type { Stretch } from './change-points/series.ts'
 import type { StepChange } from './step-changes.ts'
+import { isOfLatency } from './words.ts'
 
 /** Cells on either side that are looked at. */
 const REACH = 30
@@ -22,13 +23,15 @@ export function isSteady(cells: Cells, grid: Grid, { kind, at, reachedAt, until,
   const inner = Math.floor((to - from) / 10)
   const old: Stretch = [Math.max(0, from - REACH), from + inner]
   const young: Stretch = [to - inner, Math.min(to + REACH, until === undefined ? grid.length : cellAt(until))]
-  const isOfLatency = kind === 'slower' || kind === 'faster'
-  const [one, other] = [old, young].map((stretch) => (isOfLatency ? latencyIn : failuresIn)(cells, stretch))
+  const [estimate, size] = isOfLatency(kind) ? [latencyIn, weight] : [failuresIn, Math.abs(told.after - told.before)]
+  const same = isOfLatency(kind) ? SAME_LATENCY : Math.min(0.01, size / 4)
+  const [one, other, between] = [old, young, [old[1], young[0]] as const].map((stretch) => estimate(cells, stretch))
   if (one === undefined || other === undefined) return false
-  const difference = Math.abs(other.mean - one.mean)
-  const size = isOfLatency ? weight : Math.abs(told.after - told.before)
-  const same = isOfLatency ? SAME_LATENCY : Math.min(0.01, size / 4)
-  return difference < same && difference + SURE * Math.sqrt(one.variance + other.variance) < size
+  const stayed = ({ mean, variance }: Estimate) => {
+    const difference = Math.abs(mean - one.mean)
+    return difference < same && difference + SURE * Math.sqrt(one.variance + variance) < size
+  }
+  return stayed(other) && (between === undefined || stayed(between))
 }
 
 interface Estimate {

@@ -71,12 +71,13 @@ function episodesOf(
   grid: Grid,
 ): StepChange[] {
   const changes: StepChange[] = []
-  for (let index = 0; index < points.length; index++) {
-    const [point, next] = [points[index]!, points[index + 1]]
+  const ends = endsOf(points, signal)
+  for (const [index, point] of points.entries()) {
+    if (ends.includes(index)) continue
+    const [next, end] = [points[index + 1], ends[index]]
     const { before, after } = point
     const isUp = isRise(point)
     const [at, reachedAt] = timesOf(point, signal, grid)
-    const isUndone = next !== undefined && isRise(next) !== isUp && signal.isBack(point, next.after)
     const high: Stretch = isUp
       ? [point.from, next?.to ?? signal.values.length]
       : [points[index - 1]?.from ?? 0, point.to]
@@ -87,12 +88,24 @@ function episodesOf(
       kind: signal.kinds[isUp ? 0 : 1],
       at,
       reachedAt,
-      until: isUndone ? timesOf(next, signal, grid)[1] : undefined,
+      until: end === undefined ? undefined : timesOf(points[end]!, signal, grid)[1],
       weight: signal.weight(before, after),
     })
-    if (isUndone) index++
   }
   return changes
+}
+
+/** For each change the one that takes it back, if any does. What changes within an episode is over with it at the latest. */
+function endsOf(points: readonly ChangePoint[], signal: Signal): (number | undefined)[] {
+  const ends: (number | undefined)[] = points.map(() => undefined)
+  for (const [index, point] of points.entries()) {
+    if (ends.includes(index)) continue
+    const isBack = (one: ChangePoint) => isRise(one) !== isRise(point) && signal.isBack(point, one.after)
+    const isBeyond = ({ after }: ChangePoint) => after > point.before !== isRise(point)
+    const end = points.findIndex((one, place) => place > index && (isBack(one) || isBeyond(one)))
+    if (end >= 0 && end < (ends[index] ?? Infinity) && isBack(points[end]!)) ends.fill(end, index, end)
+  }
+  return ends
 }
 
 /** From the end of the old level to the beginning of the new. Of a step that is seldom taken nobody knows when in between. */

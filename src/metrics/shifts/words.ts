@@ -32,6 +32,10 @@ export function isWorse({ kind }: Shift): boolean {
   return kind === 'slower' || kind === 'more-failures'
 }
 
+export function isOfLatency(kind: ShiftKind): boolean {
+  return kind === 'slower' || kind === 'faster'
+}
+
 /** A sentence, or none. */
 export function omittedWords({ omitted }: StandsOut): string[] {
   if (omitted === 0) return []
@@ -44,12 +48,11 @@ export function omittedWords({ omitted }: StandsOut): string[] {
 export function shiftWords(shift: Said, isSudden: boolean, suite: Suite): string {
   const { kind, steps, stepCount, steady, steadyCount } = shift
   const [most] = steps as [ShiftedStep]
-  const isOfLatency = kind === 'slower' || kind === 'faster'
-  const verb = (count: number) => (isOfLatency && isSudden ? ['is', 'are'] : ['does', 'do'])[count === 1 ? 0 : 1]
+  const verb = (count: number) => (isOfLatency(kind) && isSudden ? ['is', 'are'] : ['does', 'do'])[count === 1 ? 0 : 1]
   const others = steadyCount === 0 ? '' : `; ${namesOf(steady, steadyCount, suite)} ${verb(steadyCount)} not`
   const which = stepCount === 1 ? '' : `${nameOf(most, suite)}: `
   const error = most.error === undefined ? '' : `, mostly ${most.error}`
-  const format = isOfLatency ? formatMs : partWords
+  const format = isOfLatency(kind) ? formatMs : partWords
   const figures = `${which}${format(most.before)} → ${format(most.after)}${error}`
   const factor = `${stepCount === 1 ? '' : 'up to '}${factorWords(most)} × `
   return `${namesOf(steps, stepCount, suite)} ${predicate(kind, stepCount, isSudden, factor)} (${figures})${others}`

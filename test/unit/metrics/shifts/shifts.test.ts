@@ -68,6 +68,20 @@ describe('what stands out', () => {
     assert.match(told(run({ seed: 7, factor })).join(), /^slower pay 4\d~\d+$/)
   })
 
+  it('ends an episode that came or went in stages', () => {
+    const stages = (first: number, second: number, usual: number) =>
+      ofPay((at) => (at < 30 || at >= 60 ? usual : at < 45 ? first : second), usual)
+    assert.deepEqual(told(run({ factor: stages(2.5, 6, 1) })), ['slower pay 30-60', 'slower pay 45-60'])
+    assert.deepEqual(told(run({ failing: stages(1, 0.4, 0) })), ['more-failures pay 30-60', 'fewer-failures pay 45-60'])
+    assert.deepEqual(told(run({ factor: stages(3, 0.3, 1) })), ['slower pay 30', 'faster pay 45', 'slower pay 60'])
+  })
+
+  it('does not say of a step that it stayed, and that it changed in that time', () => {
+    const factor = (step: string, second: number) => (second >= { pay: 30, cart: 65, mail: 90 }[step]! ? 3 : 1)
+    const steady = shiftsOf(run({ factor })).map(({ steady }) => steady.map(({ step }) => step))
+    assert.deepEqual(steady, [['mail'], ['mail']])
+  })
+
   it('passes over a spike, warming up, a small change, and one of less than a millisecond', () => {
     for (const factor of [
       between(40, 43, 50),
