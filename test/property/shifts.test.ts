@@ -58,10 +58,12 @@ describe('what stands out, of any run', () => {
         const cells = new Cells(grid.length)
         for (const [at, { succeeded, failed, logarithm }] of all.slice(0, grid.length).entries()) {
           cells.succeeded[at] = succeeded
+          cells.begun[at] = succeeded + failed
+          cells.waited[at] = failed % 40
           cells.failed[at] = failed
           cells.logarithms[at] = succeeded * logarithm
         }
-        const step = { scenario: 'shop', step: 'pay', cells, startMs: 0, errors: {} }
+        const step = { scenario: 'shop', step: 'pay', cells, startMs: 0, errors: {}, horizon: Infinity }
         for (const { at, reachedAt, until = reachedAt, told, weight } of changesOf(step, grid, 0.01)) {
           assert.ok(at > 0 && at <= reachedAt && reachedAt <= until && until < 1000 * grid.end)
           assert.ok([told.before, told.after, weight].every(Number.isFinite) && told.before !== told.after)

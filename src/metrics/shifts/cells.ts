@@ -1,5 +1,5 @@
 /**
- * What is kept of each step over time: three whole numbers for each cell, so that the order of windows does not show. A cell is
+ * What is kept of each step over time: five whole numbers for each cell, so that the order of windows does not show. A cell is
  * a second; in long runs, and those of many steps, it is several, so that memory has a bound.
  */
 
@@ -9,7 +9,7 @@ import { decodeAgain } from '../windows/histogram-codec.ts'
 import type { EncodedHistogram, Window } from '../windows/window.ts'
 import { log2 } from './change-points/logarithm.ts'
 
-/** Cells of one step, and of all together: these take 24 MB. */
+/** Cells of one step, and of all together: these take 26 MB. */
 const MOST_CELLS = 3600
 const MOST_OF_ALL = 1_000_000
 
@@ -50,23 +50,49 @@ export class Grid {
 }
 
 export class Cells {
-  /** Successes, and the sum of the logarithms of their latencies in µs. */
+  /** By when they were answered: successes, and the sum of the logarithms of their latencies in µs. */
   readonly succeeded: Float64Array
   readonly logarithms: Float64Array
-  readonly failed: Float64Array
+  /**
+   * By when they began: all requests, those that failed, and the most cells that one of these waited. A timeout comes long
+   * after what it is a sign of, and among the answers to later requests.
+   */
+  readonly begun: Uint32Array
+  readonly failed: Uint32Array
+  readonly waited: Uint16Array
 
   constructor(length: number) {
     this.succeeded = new Float64Array(length)
     this.logarithms = new Float64Array(length)
-    this.failed = new Float64Array(length)
+    this.begun = new Uint32Array(length)
+    this.failed = new Uint32Array(length)
+    this.waited = new Uint16Array(length)
   }
 
   /** Of a window whose histograms have been checked. */
-  add(cell: number, { counts, latency, failures }: Window): void {
-    this.failed[cell]! += counts.failed
+  addLatencies(cell: number, { counts, latency, failures }: Window): void {
     if (counts.succeeded === 0) return
     this.succeeded[cell]! += latency.count - (failures?.latency.count ?? 0)
     this.logarithms[cell]! += logarithmsOf(latency) - (failures === undefined ? 0 : logarithmsOf(failures.latency))
+  }
+
+  /** @param sequence of the window, which may lie beyond the grid */
+  addOutcomes(grid: Grid, sequence: number, { counts, latency, failures }: Window): void {
+    const isWithin = (seconds: number) => sequence - seconds >= grid.first && sequence - seconds < grid.end
+    byWait(counts.succeeded + counts.failed, latency, (seconds, count) => {
+      if (isWithin(seconds)) this.begun[grid.cellOf(sequence - seconds)]! += count
+    })
+    byWait(counts.failed, failures?.latency, (seconds, count) => {
+      if (!isWithin(seconds)) return
+      const cell = grid.cellOf(sequence - seconds)
+      this.failed[cell]! += count
+      this.waited[cell] = Math.max(this.waited[cell]!, Math.ceil(seconds / grid.width))
+    })
+  }
+
+  /** Windows that contradict themselves cannot make it less than the failures. */
+  requestsOf(cell: number): number {
+    return Math.max(this.begun[cell]!, this.failed[cell]!)
   }
 
   /** The mean logarithm of a cell that has successes, to the base 2. Windows that contradict themselves cannot make it absurd. */
@@ -75,10 +101,29 @@ export class Cells {
   }
 
   addSum(other: Cells): void {
-    for (const field of ['succeeded', 'logarithms', 'failed'] as const) {
+    for (const field of ['succeeded', 'logarithms', 'begun', 'failed'] as const) {
       for (const [cell, value] of other[field].entries()) this[field][cell]! += value
     }
+    for (const [cell, value] of other.waited.entries()) this.waited[cell] = Math.max(this.waited[cell]!, value)
   }
+}
+
+/** Divides so many requests by the seconds that they took, rounded. */
+function byWait(
+  all: number,
+  times: EncodedHistogram | undefined,
+  take: (seconds: number, count: number) => void,
+): void {
+  const secondsOf = (micros: number) => Math.round(micros / 1000 / WINDOW_MS)
+  let quick = all
+  if (times !== undefined && secondsOf(times.max) > 0) {
+    const { length, indexes, counts } = decodeAgain(times)
+    for (let at = length - 1; at >= 0 && secondsOf(lowestValue(indexes[at]!)) > 0; at--) {
+      take(secondsOf(lowestValue(indexes[at]!)), counts[at]!)
+      quick -= counts[at]!
+    }
+  }
+  if (quick > 0) take(0, quick)
 }
 
 /** By bucket; 0 until it is needed. */

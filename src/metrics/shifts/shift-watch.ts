@@ -7,6 +7,7 @@ import { nameBounds, OTHER_NAME } from '../windows/code-names.ts'
 import { NamedSums } from '../windows/named-sums.ts'
 import type { Window, WindowBatch } from '../windows/window.ts'
 import { Cells, Grid } from './cells.ts'
+import { Horizon } from './horizon.ts'
 import { SaturatedSeconds } from './saturated-seconds.ts'
 import { sharedCourse } from './shared-course.ts'
 import { standsOut } from './stands-out.ts'
@@ -25,6 +26,7 @@ export class ShiftWatch {
   /** By scenario and step. The calls of code are told apart as its report does; any other step has one name. */
   readonly #cells: readonly (readonly NamedSums<Cells>[])[]
   readonly #saturated: SaturatedSeconds
+  readonly #horizon = new Horizon()
 
   constructor(header: ReportHeader, suite: Suite) {
     const { span, durationMs, participants } = header
@@ -52,14 +54,18 @@ export class ShiftWatch {
     const grid = this.#grid
     const isWithin = sequence >= grid.first && sequence < grid.end
     if (isWithin) this.#saturated.add({ ...batch, windows: requests })
+    this.#horizon.add(batch)
     for (const window of requests) {
       const { steps, startMs, durationMs } = this.#suite.scenarios[window.scenario]!
       // Also for no cell: the same names must find room as in the report.
       const cells = this.#cells[window.scenario]![window.step]?.open(
         (steps[window.step]!.calls && window.name) || OTHER_NAME,
       )
+      const endMs = Math.min(startMs + durationMs, this.#header.durationMs)
       // What is answered after the end of the load are the slow ones alone.
-      if (isWithin && sequence * WINDOW_MS < startMs + durationMs) cells?.add(grid.cellOf(sequence), window)
+      if (isWithin && sequence * WINDOW_MS < endMs) cells?.addLatencies(grid.cellOf(sequence), window)
+      const isCut = (sequence + 1) * WINDOW_MS >= endMs && this.#horizon.cuts(sequence, window)
+      if (!isCut) cells?.addOutcomes(grid, sequence, window)
     }
   }
 
@@ -87,7 +93,9 @@ export class ShiftWatch {
         this.#cells[index]![number]!.entries().flatMap(([call, cells]): WatchedStep[] => {
           const step = calls ? call : name
           const errors = scenarios[index]!.steps.find((one) => one.name === step)?.totals.errors
-          return errors === undefined ? [] : [{ scenario, step, cells, startMs, errors }]
+          return errors === undefined
+            ? []
+            : [{ scenario, step, cells, startMs, errors, horizon: this.#horizon.of(index) }]
         }),
       ),
     )

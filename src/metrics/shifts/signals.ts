@@ -19,6 +19,9 @@ const SPIKE_SECONDS = { latency: 3, failures: 2 }
 /** Answers after a silence have waited through it where they are so many for each of its seconds, and took this part of it. */
 const BACKLOG = { perSecond: 2, waited: 0.125 }
 
+/** Cells that tell how long successes took in the end. */
+const LAST_CELLS = 5
+
 export interface Signal extends Series {
   /** What a rise is called, and a fall. */
   readonly kinds: readonly [up: ShiftKind, down: ShiftKind]
@@ -86,12 +89,12 @@ export interface FailureSignal extends Signal {
   failedIn(stretch: Stretch): number
 }
 
-export function failureSignal({ succeeded, failed }: Cells, grid: Grid): FailureSignal {
-  const cells = cellsWhere(grid, (cell) => succeeded[cell]! + failed[cell]! > 0)
-  const [bad, all] = [
-    valuesOf(cells, (cell) => failed[cell]!),
-    valuesOf(cells, (cell) => failed[cell]! + succeeded[cell]!),
-  ]
+/** @param horizon the first second of which nothing is known */
+export function failureSignal(counted: Cells, grid: Grid, horizon: number): FailureSignal {
+  // Later ones would seem to fail less or more than they do: their timeouts, or their slow answers, are still to come.
+  const pending = Math.max(usualWait(counted), lastWait(counted, grid))
+  const known = Math.min(grid.length, grid.cellOf(horizon - 1) + 1 - pending)
+  const { cells, bad, all } = failurePoints(counted, known)
   const [failedIn, endedIn] = [summing(bad), summing(all)]
   const level = (stretch: Stretch) => failedIn(stretch) / endedIn(stretch)
   return {
@@ -115,6 +118,42 @@ export function failureSignal({ succeeded, failed }: Cells, grid: Grid): Failure
       return likelihoodRatio([failedIn(low), endedIn(low)], [failedIn(high) - spike, endedIn(high) - spike])
     },
   }
+}
+
+/** The median of failures, in cells. */
+function usualWait({ failed, waited }: Cells): number {
+  const cells = [...failed.keys()].filter((cell) => failed[cell]! > 0).sort((a, b) => waited[a]! - waited[b]!)
+  let left = cells.reduce((sum, cell) => sum + failed[cell]!, 0) / 2
+  for (const cell of cells) {
+    left -= failed[cell]!
+    if (left <= 0) return waited[cell]!
+  }
+  return 0
+}
+
+/** Of the last successes, in cells. */
+function lastWait(counted: Cells, grid: Grid): number {
+  const last = cellsWhere(grid, (cell) => counted.succeeded[cell]! > 0).slice(-LAST_CELLS)
+  return Math.max(0, ...last.map((cell) => Math.round(exp2(counted.latencyOf(cell)) / 1e6 / grid.width)))
+}
+
+/** Users that wait for their timeouts begin nothing else. That is no spike: their failures are spread over that silence. */
+function failurePoints(counted: Cells, known: number): { cells: number[]; bad: Float64Array; all: Float64Array } {
+  const [cells, bad, all]: [number[], number[], number[]] = [[], [], []]
+  for (let cell = 0; cell < known; cell++) {
+    const [failed, requests] = [counted.failed[cell]!, counted.requestsOf(cell)]
+    if (requests === 0) continue
+    const limit = Math.min(known, cell + counted.waited[cell]!)
+    let end = cell + 1
+    while (end < limit && counted.requestsOf(end) === 0) end++
+    const share = failed / (end - cell)
+    for (let one = cell; one < end; one++) {
+      cells.push(one)
+      bad.push(share)
+      all.push(one === cell ? share + (requests - failed) : share)
+    }
+  }
+  return { cells, bad: Float64Array.from(bad), all: Float64Array.from(all) }
 }
 
 function partsDiffer(one: number, other: number): boolean {
@@ -143,10 +182,6 @@ function cellsWhere({ length }: Grid, has: (cell: number) => boolean): number[] 
   const cells: number[] = []
   for (let cell = 0; cell < length; cell++) if (has(cell)) cells.push(cell)
   return cells
-}
-
-function valuesOf(cells: readonly number[], of: (cell: number) => number): Float64Array {
-  return new Float64Array(cells.length).map((_, at) => of(cells[at]!))
 }
 
 function summing(values: Float64Array): (stretch: Stretch) => number {

@@ -54,9 +54,9 @@ function latencyIn(cells: Cells, [from, to]: Stretch): Estimate | undefined {
   }
 }
 
-function failuresIn({ succeeded, failed }: Cells, stretch: Stretch): Estimate | undefined {
-  const sumOf = (counts: Float64Array) => counts.subarray(...stretch).reduce((sum, count) => sum + count, 0)
-  const [bad, ended] = [sumOf(failed), sumOf(failed) + sumOf(succeeded)]
+function failuresIn({ begun, failed }: Cells, stretch: Stretch): Estimate | undefined {
+  const sumOf = (counts: Uint32Array) => counts.subarray(...stretch).reduce((sum, count) => sum + count, 0)
+  const [bad, ended] = [sumOf(failed), sumOf(begun)]
   // One more than were seen: none of few requests says little.
   return ended === 0 ? undefined : { mean: bad / ended, variance: (bad + 1) / (ended * ended) }
 }

@@ -18,6 +18,8 @@ export interface WatchedStep extends NamedStep {
   readonly cells: Cells
   /** Of its scenario. */
   readonly startMs: RunMs
+  /** The first second of which nothing is known; infinite where all its requests have come to their end. */
+  readonly horizon: number
   /** All its failures, by kind. */
   readonly errors: Readonly<Record<string, number>>
 }
@@ -44,7 +46,7 @@ export function changesOf(step: WatchedStep, grid: Grid, chance: number, shared?
   const isWarming = first !== undefined && !isRise(first) && isWarmingUp(...timesOf(first, latency, grid), step.startMs)
   const changes = episodesOf(step, latency, points.slice(isWarming ? 1 : 0), grid)
   if (!step.cells.failed.some((count) => count > 0)) return changes
-  const failures = failureSignal(step.cells, grid)
+  const failures = failureSignal(step.cells, grid, step.horizon)
   return [...changes, ...episodesOf(step, failures, changePointsIn(failures, chance), grid)]
 }
 
