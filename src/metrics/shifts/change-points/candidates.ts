@@ -11,7 +11,8 @@ const MOST_CANDIDATES = 48
 /** What a split must explain, in variances of a point: less than a change must. */
 const LEAST_GAIN = 15
 
-const ROUNDS = 3
+/** Of settling; most series need two. */
+const MOST_ROUNDS = 10
 
 export interface Split {
   readonly at: number
@@ -50,7 +51,8 @@ export function candidatesIn({ values, shortest, least }: Series): number[] {
  */
 function settled(places: number[], sums: Float64Array, shortest: number, matters: (split: Split) => boolean): number[] {
   const between = (one: number, other: number): Stretch => [places[one] ?? 0, places[other] ?? sums.length - 1]
-  for (let round = 0; round < ROUNDS; round++) {
+  for (let round = 0, known = ''; round < MOST_ROUNDS && known !== places.join(); round++) {
+    known = places.join()
     for (const index of places.keys()) places[index] = bestSplit(sums, between(index - 1, index + 1), shortest).at
     for (let index = places.length; index >= 0 && places.length < MOST_CANDIDATES; index--) {
       const [from, to] = between(index - 1, index)
