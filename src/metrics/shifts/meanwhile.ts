@@ -18,6 +18,9 @@ const LOSS_LAG_MS = 6000
 /** What comes later in a gradual change has not set it off. */
 const ONSET_MS = 10_000
 
+/** At the load during a gradual change. */
+const MOST_LOOKS = 200
+
 /** Loads that differ by a smaller part are the same. */
 const SAME_LOAD = 0.02
 
@@ -101,7 +104,11 @@ export class Meanwhile {
     const last = Math.min(durationMs - 1, to + LAG_MS + this.#blurMs)
     const jump = from === to ? this.#jump(scenario, first, last, from) : undefined
     const [begins, ends] =
-      jump !== undefined ? [jump - 1, jump] : from === to ? [first, last] : [from, Math.min(to, last)]
+      jump !== undefined
+        ? [jump - 1, jump]
+        : from === to
+          ? [first, last]
+          : [from, this.#farthest(scenario, from, Math.min(to, last))]
     const [before, after] = [this.#loadAt(scenario, begins), this.#loadAt(scenario, ends)]
     if (jump === undefined && !differ(before, after)) {
       // A change whose second is not known may still have come with a jump at one of its ends.
@@ -109,6 +116,14 @@ export class Meanwhile {
     }
     const when = jump !== undefined ? '' : from === to ? 'around then ' : 'from then on '
     return [{ at: Math.round(jump ?? from), kind: 'load', message: when + loadWords(suite, scenario, before, after) }]
+  }
+
+  /** When a load is farthest from where it was: one that has fallen again by the end of a change may yet have led to it. */
+  #farthest(scenario: number, from: RunMs, to: RunMs): RunMs {
+    const times = Array.from({ length: MOST_LOOKS }, (_, index) => to - (index * (to - from)) / MOST_LOOKS)
+    const before = this.#loadAt(scenario, from)
+    const distances = times.map((at) => Math.abs(this.#loadAt(scenario, at) - before))
+    return times[distances.indexOf(Math.max(...distances))]!
   }
 
   /** Of the times at which a load jumps, the nearest. A change is seen in the second in which it comes, or in the next. */

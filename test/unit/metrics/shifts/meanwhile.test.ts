@@ -36,6 +36,11 @@ describe('what happened at the time of a shift', () => {
     assert.match(meanwhile(gradual).join(), /^\d+ from then on the load went from [\d.]+\/s to [78][\d.]+\/s$/)
   })
 
+  it('is the peak of a load that has fallen again while a step still gets slower', () => {
+    const made = withLoad(run({ factor: ofPay((second) => 1 + second / 20) }), [50, 20, 60], [40, 60, 20])
+    assert.match(meanwhile(made).join(), /^\d+ from then on the load went from 2[\d.]+\/s to (59|60)\.\d\/s$/)
+  })
+
   it('is the last one of many changes of the load', () => {
     const revisions = Array.from({ length: 29 }, (_, index) => ({
       scenario: 0,
