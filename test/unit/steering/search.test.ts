@@ -121,7 +121,8 @@ describe('the search for a limit', function () {
       afterMs: Math.ceil((now + queue(now).afterMs) / 3000) * 3000 - now,
       ok: true,
     })
-    assert.equal(search(bunched, { until: 'p(95)<5s' }).limit.outcome, 'found')
+    const { limit } = search(bunched, {}, { load: { find: { from: '20/s', until: 'p(95)<5s' }, duration: '20m' } })
+    assert.ok(limit.outcome === 'found' && Math.abs(limit.holds!.rate / 70 - 1) < 0.1, JSON.stringify(limit))
   })
 
   it('takes no refusal for a quick answer, where only latencies are asked for', () => {
