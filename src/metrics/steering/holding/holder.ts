@@ -10,6 +10,7 @@ import type { Gauge } from '../judging/gauge.ts'
 import { type Pilot, withUnit } from '../judging/pilot.ts'
 import type { SteeredSecond } from '../judging/seconds.ts'
 import { Stretch } from '../judging/stretch.ts'
+import { QueueWatch } from './queue-watch.ts'
 import { BAND, type Look, Stepping } from './stepping.ts'
 
 /** A look takes until so many requests may be bad, of which a share or a percentile can be told; or so many seconds. */
@@ -32,8 +33,10 @@ export class Holder implements Pilot {
   readonly #scenario: Scenario
   readonly #stepping: Stepping
   readonly #stretch: Stretch
+  readonly #queue = new QueueWatch()
   readonly #course: { readonly at: RunMs; readonly rate: number }[]
   readonly #bounded = { most: 0, least: 0, generator: 0 }
+  #isAnswered = false
   #reachedAt: RunMs | null = null
   /** Since then. */
   readonly #whole: Stretch
@@ -70,14 +73,20 @@ export class Holder implements Pilot {
       max: Math.max(this.#rates.max, rate),
     }
     if (this.wanted !== rate) return
+    // Before the first answer nobody knows how long one takes, and a slow target looks like one that is stuck.
+    this.#isAnswered ||= second.requests.succeeded + second.requests.failed > 0
+    if (!this.#isAnswered && this.#whole.seconds < LONGEST_LOOK) return
     stretch.add(second)
-    const look = lookAt(stretch)
-    if (look === null) return
+    const seen = lookAt(stretch)
+    if (seen === null) return
+    const isQueued = !holdsTime(stretch) && this.#queue.isQueued(stretch, (1000 * second.inFlight) / rate)
+    const look = { ...seen, isQueued }
     this.#count(look, second.at + 1000)
-    if (look.ratio <= 1 + BAND) this.lagMs = stretch.lagMs
+    const isTooMuch = isQueued || look.isStuck
+    if (look.ratio <= 1 + BAND && !isTooMuch) this.lagMs = stretch.lagMs
     const isPast = isHiccup(stretch.worst) && stretch.worst.excess.inARow === 0
     stretch.reset()
-    if (!isPast && this.#changesAtHand(second.at) > (look.ratio > 1 ? 0 : FOR_GOING_DOWN))
+    if (!isPast && this.#changesAtHand(second.at) > (look.ratio > 1 || isTooMuch ? 0 : FOR_GOING_DOWN))
       this.wanted = this.#stepping.next(rate, look)
   }
 
@@ -119,19 +128,25 @@ export class Holder implements Pilot {
   }
 }
 
+const holdsTime = ({ gauges }: Stretch): boolean => gauges.some(({ isTime }) => isTime)
+
 /** A slow second among good ones is a hiccup, or the beginning of something: the next ones tell. */
 function isHiccup({ isTime, ratio, excess, isClear }: Gauge): boolean {
   return isTime && (ratio ?? 0) > 1 + BAND && excess.inARow < 2 && !isClear
 }
 
 /** Null while its seconds do not tell enough. */
-function lookAt(stretch: Stretch): Look | null {
+function lookAt(stretch: Stretch): Omit<Look, 'isQueued'> | null {
   const { seconds, worst } = stretch
   if (seconds < FEWEST_SECONDS) return null
   const isOver = seconds >= LONGEST_LOOK
   // Of requests without an answer there is no latency to see, and no failure yet.
   const isStuck = stretch.isFallingBehind && (!worst.isTime || ((worst.ratio ?? 0) <= 1 / 2 && stretch.growth > LOST))
-  if (isStuck) return { ratio: Number.POSITIVE_INFINITY, overMs: 0, overPart: null, growth: stretch.growth, sent: null }
+  if (isStuck) {
+    // Those requests are beyond any latency, but have not failed.
+    const ratio = holdsTime(stretch) ? Number.POSITIVE_INFINITY : (worst.ratio ?? 0)
+    return { ratio, valueMs: null, overPart: null, growth: stretch.growth, isStuck, sent: null }
+  }
   if (worst.ratio === null) return null
   const isTold = (gauge: Gauge) => gauge.isClear || gauge.bad === 0 || gauge.all * gauge.allowed >= ENOUGH
   const isOpen = (isHiccup(worst) && seconds < 2 * FEWEST_SECONDS) || (stretch.isShort && !stretch.isClearlyShort)
@@ -140,9 +155,10 @@ function lookAt(stretch: Stretch): Look | null {
   const isLatency = worst.isTime && worst.planned!.metric !== 'measure'
   return {
     ratio: worst.ratio,
-    overMs: isLatency ? worst.observed! - worst.planned!.expression.value : null,
+    valueMs: isLatency ? worst.planned!.expression.value : null,
     overPart: worst.isTime ? null : worst.excess.sum / worst.all,
     growth: stretch.drift,
+    isStuck,
     sent: isOwn ? stretch.pace.begun : null,
   }
 }
