@@ -2,14 +2,20 @@ import assert from 'node:assert/strict'
 import { LIMITS } from '../../../src/base/limits.ts'
 import { seededRandom } from '../../../src/base/random.ts'
 import type { HoldReport } from '../../../src/metrics/documents/steering-document.ts'
-import { holdNotes, holdSentence } from '../../../src/outputs/terminal/steering/hold-words.ts'
-import { TARGET_NAMES, TARGETS } from '../../support/limited-targets.ts'
+import { holdNotes, holdSentence, isHeld } from '../../../src/outputs/terminal/steering/hold-words.ts'
+import { type Answering, TARGET_NAMES, TARGETS } from '../../support/limited-targets.ts'
 import { play } from './played-run.ts'
 
 const P95 = { 'p(95)': '200ms' }
 
 /** A target that gets worse, and then better than it was. */
 const limitAt = (ms: number): number => (ms < 200_000 ? 250 : ms < 400_000 ? 150 : 350)
+
+/** A queue in front of work that takes its time. */
+function slowQueue(limit: number, workMs: number): Answering {
+  const queue = TARGETS.queue(() => limit)
+  return (now) => ({ afterMs: queue(now).afterMs + workMs, ok: true })
+}
 
 function meanRate({ course }: HoldReport, from: number, to: number): number {
   const rates = Array.from(
@@ -51,6 +57,45 @@ describe('a value that is held', function () {
     assert.match(holdNotes(low).join(), /the most that is allowed/)
     const high = within({ least: '150/s', from: '300/s' })
     assert.deepEqual([high.rate?.last, high.bounded.least > 0], [150, true])
+  })
+
+  it('says that the value was not reached where failures ruled the rate', () => {
+    const hold = play({ load: { hold: P95, duration: '70s' }, target: TARGETS.limiter(() => 60) }).report.hold!
+    assert.equal(isHeld(hold), false)
+    assert.match(
+      holdSentence(hold),
+      /^p\(95\) at 200ms was not reached: .*; failures ruled the rate: 5% is their bound/,
+    )
+    assert.match(holdNotes(hold)[0]!, /^failed was within a tenth of 5% for /)
+  })
+
+  it('keeps a queue short where only a share is held, and says so', () => {
+    const { report } = play({ load: { hold: { failed: '1%' }, duration: '3m' }, target: slowQueue(60, 0) })
+    const hold = report.hold!
+    assert.ok(Math.abs(meanRate(hold, 60, 180) - 60) < 0.5, JSON.stringify(hold.course))
+    assert.match(holdSentence(hold), /^failed at 1% was not reached: failed was 0%/)
+    assert.match(holdNotes(hold).join(), /^requests queued up at higher rates/)
+  })
+
+  it('does not take a target that has become slower for a queue', () => {
+    const limiter = TARGETS.limiter((ms) => (ms < 60_000 ? 30 : 60))
+    const target = (now: number) => ({ ...limiter(now), afterMs: now < 60_000 ? 5 : 3000 })
+    const hold = play({ load: { hold: { failed: '2%' }, duration: '5m' }, target }).report.hold!
+    assert.ok(meanRate(hold, 240, 300) > 55, JSON.stringify(hold.course))
+  })
+
+  for (const seconds of [2, 6]) {
+    it(`settles at a target that takes ${seconds} s to show a change`, () => {
+      const load = { hold: { 'p(95)': `${2 * seconds}s`, from: '20/s' }, duration: '5m' }
+      const hold = play({ load, target: slowQueue(50, seconds * 1000) }).report.hold!
+      assert.ok(isHeld(hold) && hold.seconds.at > 0.95 * (hold.seconds.above + hold.seconds.at), JSON.stringify(hold))
+      assert.ok(hold.course.every(({ at, rate }) => rate >= 20 && (at < 240_000 || Math.abs(rate - 50) < 2)))
+    })
+  }
+
+  it('seldom goes over a cliff', () => {
+    const hold = play({ load: { hold: P95, duration: '30m' }, target: TARGETS.cliff(() => 77) }).report.hold!
+    assert.ok(hold.seconds.above < 0.07 * hold.seconds.below, JSON.stringify(hold.seconds))
   })
 
   it('does not ask for more than the nodes send', () => {
