@@ -83,6 +83,16 @@ describe('importing tests of k6', () => {
     assert.match(comments.join(), /side by side/)
   })
 
+  it('asks for the variables that its code cannot do without', () => {
+    const asked = (code: string) => of(`export default function () { while (true) { ${code} } }`).suite.env
+    const required = ['http.get(__ENV.X)', 'sleep(parseInt(__ENV.X) * 2)', 'if (http.get(__ENV.X)) {}']
+    for (const code of [...required, 'const get = (url) => http.get(url); if (get(__ENV.X)) {}'])
+      assert.deepEqual(asked(code), ['X'], code)
+    const optional = ['parseInt(__ENV.X) || 5', 'Number(__ENV.X ?? 3)', '__ENV.X?.trim()', 'Number(__ENV.X) === 1']
+    const later = ['const n = Number(__ENV.X); if (n > 0) {}', 'const or = (a, b) => a || b; or(__ENV.X, 1)']
+    for (const code of [...optional, ...later]) assert.equal(asked(code), undefined, code)
+  })
+
   it('takes addresses and credentials of the environment', () => {
     for (const url of ['__ENV.URL', "__ENV.URL + '/a'", "'https://' + __ENV.HOST + '/a'"]) {
       const { text } = of(

@@ -10,6 +10,7 @@ import { API_MODULE } from './api-module.ts'
 import { Awaiting, type Edit } from './awaiting.ts'
 import { DATA_MODULE } from './data-module.ts'
 import { opened } from './opened.ts'
+import { isOptional } from './optional.ts'
 
 const AMBIENT = ['__ENV', '__VU', '__ITER', 'open']
 /** Of answers. */
@@ -174,11 +175,9 @@ export class Rewrite {
       else if (LACKING_FIELDS.test(key)) this.#lacks(source, `${key} of answers`, [], node)
       else if (LACKING_TIMES.test(key) && keyOf(node.object) === 'timings')
         this.#lacks(source, `timings.${key}`, [], node)
-      const isAsked =
-        /^(Logical|Conditional|If|Unary|Call)/.test(parent!.type) ||
-        (parent?.type === 'BinaryExpression' && parent.operator !== '+')
       if (node.object.type === 'Identifier' && node.object.name === '__ENV' && /^[a-z_]\w*$/i.test(key)) {
-        if (isAsked) this.#told.add(`__ENV ${key}`)
+        const isOfK6 = (callee: AnyNode) => this.#awaiting.pathOf(source, callee)?.startsWith('k6') === true
+        if (isOptional(source, node, isOfK6)) this.#told.add(`__ENV ${key}`)
         if (this.#told.has(`__ENV ${key}`)) this.env.delete(key)
         else this.env.add(key)
       }
