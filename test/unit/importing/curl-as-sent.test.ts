@@ -52,6 +52,15 @@ describe('a curl command, as it is sent', () => {
     assert.deepEqual(of(`curl ${AT} -H 'x-a: é'`).http.headers, { 'x-a': '\xc3\xa9' })
   })
 
+  it('keeps the order of a form wherever a map would change it', () => {
+    for (const body of ['b=1&a=2&b=3', 'b=1&2=x&1=y']) {
+      const { http } = of(`curl ${AT} -d '${body}'`)
+      assert.deepEqual([http.body, http.headers], [body, { 'content-type': 'application/x-www-form-urlencoded' }])
+    }
+    assert.deepEqual(of(`curl ${AT} -d 'b=1&b=3&a=2'`).http.form, { b: ['1', '3'], a: '2' })
+    assert.equal(of(`curl ${AT} -d 'b=1&password=hunter2&b=3'`).http.body, 'b=1&password={{url:env.PASSWORD}}&b=3')
+  })
+
   it('fills in variables that only sound secret, and none that the shell changes', () => {
     const { http, said } = of(`KEYWORD=a\nAUTH_URL=${AT}\nV=1.2\ncurl "$AUTH_URL/$KEYWORD/\${V%.*}"`)
     assert.equal(http, '/a/{{raw:env.CHANGED_V}}')

@@ -21,7 +21,7 @@ const COMMANDS: readonly [string, unknown][] = [
   [`$ curl -sS --url ${AT}/a?b=1&c=2 > out.json 2>&1`, '/a?b=1&c=2'],
   [`curl -sXDELETE ${AT}/a`, 'DELETE /a'],
   [`curl -I ${AT}`, 'HEAD /'],
-  [`curl ${AT} -d a=1 --data-urlencode 'b=x &y' -d a=2`, post({ form: { a: ['1', '2'], b: 'x &y' } })],
+  [`curl ${AT} -d a=1 -d a=2 --data-urlencode 'b=x &y'`, post({ form: { a: ['1', '2'], b: 'x &y' } })],
   [`curl ${AT} -d @fields.txt`, post({ form: { a: '1', b: '2' } })],
   [`curl -G ${AT}/s?a=1 --data-urlencode "q=x y"`, '/s?a=1&q=x%20y'],
   [`curl ${AT} --json '{"a":"{{b}}"}'`, post({ headers: { accept: 'application/json' }, json: { a: '\\{{b}}' } })],

@@ -214,8 +214,8 @@ function formOf(text: string, fill: Fill): Written | undefined {
     if (at < 1 || !name || value === undefined || name === '__proto__' || /\{\{|\uFDD0/.test(name)) return undefined
     pairs.push([name, value])
   }
-  // To Rails and PHP the order says which fields belong to one item of a list.
-  if (!keepsOrder(pairs.map(([name]) => name)) && pairs.some(([name]) => name.includes('[]'))) {
+  // A signature may be of the order, and to Rails and PHP it says which fields belong to one item of a list.
+  if (!keepsOrder(pairs.map(([name]) => name))) {
     const written = pairs.map(([name, value]) => `${encoded(name)}=${encoded(fill(value, name), 'url:')}`)
     return { body: templateOf(written.join('&')) }
   }
