@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
-import { imported } from './support/imported.ts'
-import * as jmx from './support/jmx.ts'
+import { imported } from '../support/imported.ts'
+import * as jmx from '../support/jmx.ts'
 
 const { element, regex, sampler, threads } = jmx
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
-import { foreignFile } from '../../../src/reading/importing/import-suite.ts'
-import { imported } from './support/imported.ts'
-import * as jmx from './support/jmx.ts'
+import { foreignFile } from '../../../../src/reading/importing/import-suite.ts'
+import { imported } from '../support/imported.ts'
+import * as jmx from '../support/jmx.ts'
 
 const { defaults, element, headers, list, parameters, sampler, threads, within } = jmx
 

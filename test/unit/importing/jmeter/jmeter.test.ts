@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict'
 import fc from 'fast-check'
-import { VajraError } from '../../../src/base/errors.ts'
-import { foreignFile, importSuite } from '../../../src/reading/importing/import-suite.ts'
-import { tries } from '../../fuzz/runs.ts'
-import { imported } from './support/imported.ts'
-import * as jmx from './support/jmx.ts'
+import { VajraError } from '../../../../src/base/errors.ts'
+import { foreignFile, importSuite } from '../../../../src/reading/importing/import-suite.ts'
+import { tries } from '../../../fuzz/runs.ts'
+import { imported } from '../support/imported.ts'
+import * as jmx from '../support/jmx.ts'
 
 const { assertion, disabled, element, headers, jsonValue, list, pairs, parameters, regex, sampler, texts, threads } =
   jmx
