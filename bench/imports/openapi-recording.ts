@@ -48,8 +48,7 @@ function bodyOf(media: RawMap, references: References): string | undefined {
   try {
     // Not by the importer's own sampling, whose mistakes would then be on both sides.
     const value = media.schema && sample(media.schema, options, references.root)
-    // The sample of each number is 0, which as an id is none.
-    return JSON.stringify(value, (_, one) => (one === 0 ? 1 : one)) ?? ''
+    return JSON.stringify(value) ?? ''
   } catch {
     return undefined
   }

@@ -4,7 +4,14 @@ import { parse } from 'yaml'
 import { type Problem, VajraError } from '../../base/errors.ts'
 import { isMap, listOf } from '../../suite/notation/raw.ts'
 import { parseSuite } from '../suites/parse.ts'
-import type { Draft, ForeignFile, ImportContext, Importer, Written } from './common/importer.ts'
+import {
+  type Draft,
+  type ForeignFile,
+  type ImportContext,
+  type Importer,
+  type Written,
+  YAML_OF_OTHERS,
+} from './common/importer.ts'
 import { type LeftOut, leftOutLines, Remarks } from './common/remarks.ts'
 import { type Credentials, takeOutCredentials } from './finishing/credentials.ts'
 import { takeOutOtherSecrets } from './finishing/other-secrets.ts'
@@ -62,12 +69,8 @@ export function foreignFile(name: string, text: string): ForeignFile {
   }
 }
 
-/** As other tools read their files: of two keys of one name the last counts. */
 function dataOf(text: string): unknown {
-  for (const read of [
-    JSON.parse,
-    (yaml: string) => parse(yaml, { merge: true, uniqueKeys: false, logLevel: 'error' }),
-  ]) {
+  for (const read of [JSON.parse, (yaml: string) => parse(yaml, YAML_OF_OTHERS)]) {
     try {
       const data: unknown = read(text)
       return isMap(data) || Array.isArray(data) ? data : undefined

@@ -2,6 +2,9 @@
 
 import type { Remarks } from './remarks.ts'
 
+/** As other tools read their files: of two keys of one name the last counts. */
+export const YAML_OF_OTHERS = { merge: true, uniqueKeys: false, logLevel: 'error' } as const
+
 export interface ForeignFile {
   /** As users have named it; empty for standard input. */
   readonly name: string

@@ -7,7 +7,9 @@ import { isMap, mapOf } from '../../../suite/notation/raw.ts'
 import type { Draft, ForeignFile, ImportContext, Importer, Written } from '../common/importer.ts'
 import { firstLoad, Remarks } from '../common/remarks.ts'
 import { type Link, planJourney, type Stop } from './journey/journey.ts'
+import { followMentions } from './journey/mentions.ts'
 import { choose, familiesOf, inOrder } from './journey/order.ts'
+import { withNumerals } from './specification/numerals.ts'
 import { readOperations } from './specification/operations.ts'
 import { References, textOf } from './specification/references.ts'
 import { mainServer } from './specification/servers.ts'
@@ -31,8 +33,8 @@ function refuse(path: string, message: string, hint: string): never {
   throw new VajraError('SUITE_INVALID', 'the specification cannot be imported', { problems: [{ path, message, hint }] })
 }
 
-function read({ data }: ForeignFile, { remarks, beside, environment }: ImportContext): Draft {
-  const root = mapOf(data)
+function read(file: ForeignFile, { remarks, beside, environment }: ImportContext): Draft {
+  const root = mapOf(withNumerals(file))
   if (!/^3(\.|$)/.test(textOf(root.openapi)) && !/^2(\.|$)/.test(textOf(root.swagger))) {
     refuse(
       'openapi',
@@ -54,6 +56,7 @@ function read({ data }: ForeignFile, { remarks, beside, environment }: ImportCon
     refuse('paths', `there are more than ${MOST_OPERATIONS} operations`, 'import a copy with the paths that you want')
   const { server, comment } = mainServer(root, environment)
   const stops = planJourney(operations, references, remarks)
+  followMentions(stops, references)
   const around = { references, server, environment }
   // What belongs together has to be in one scenario.
   const offered = [...familiesOf(stops).values()].flatMap((family) => choose(family, LIMITS.steps))

@@ -23,6 +23,8 @@ export function shapeOf(path: string): string {
 /** The collection that a POST adds to: `/things`, also for `/things/create`. */
 export const collectionOf = ({ path }: Operation): string => shapeOf(path).replace(/\/(create|new|add)$/, '')
 
+export const singularOf = (noun: string): string => noun.replace(/ies$/, 'y').replace(/(?<![su])s$/, '')
+
 /** `collections` are the shapes of paths that have a parameter behind them somewhere. */
 export function effectOf(operation: Operation, collections: ReadonlySet<string>): Effect {
   const { method, path, id, answers } = operation

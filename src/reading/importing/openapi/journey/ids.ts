@@ -12,7 +12,7 @@ export type Id =
   /** The client says it, in this field of the body. */
   | { readonly kind: 'chosen'; readonly field: string }
 
-const plain = (name: string): string => name.toLowerCase().replace(/[^a-z\d]/g, '')
+export const plain = (name: string): string => name.toLowerCase().replace(/[^a-z\d]/g, '')
 const WRAPPERS = ['data', 'result', 'item']
 const TOKENS = ['accesstoken', 'token', 'authtoken', 'jwt']
 

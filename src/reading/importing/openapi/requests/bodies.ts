@@ -15,7 +15,7 @@ import {
   sampleOf,
   xmlSampleOf,
 } from '../specification/samples.ts'
-import { Filled, hasFilled, isFields, jsonOf, pairsOf, templateOf } from './values.ts'
+import { type Filled, hasFilled, isFields, jsonOf, pairsOf, templateOf } from './values.ts'
 
 /** Longer bodies are files. */
 const LONGEST_INLINE = 1500
@@ -112,9 +112,8 @@ function typedAs(value: unknown, schema: Flat, references: References): unknown 
       ]),
     )
   }
-  const [only, ...more] = (value as Filled).parts
   const isText = schema.type === undefined || schema.type === 'string'
-  return isText || typeof only !== 'object' || more.length > 0 ? value : new Filled({ name: `json:${only.name}` })
+  return isText ? value : (value as Filled).asJson()
 }
 
 function upload({ files, notes }: Sending): Written {

@@ -20,6 +20,13 @@ export class Filled {
   constructor(...parts: Filled['parts']) {
     this.parts = parts
   }
+
+  /** With the type that its value has, where that stands alone. */
+  asJson(): Filled {
+    const [only, ...more] = this.parts
+    if (typeof only !== 'object' || more.length > 0 || only.name.startsWith('json:')) return this
+    return new Filled({ name: `json:${only.name}` })
+  }
 }
 
 type Encode = (text: string) => string

@@ -3,12 +3,13 @@
 import { mapOf, type RawMap } from '../../../../suite/notation/raw.ts'
 import { percentDecoded } from '../../../../suite/notation/url.ts'
 import type { ImportContext } from '../../common/importer.ts'
+import { Numeral, withNumerals } from './numerals.ts'
 
 const MOST_HOPS = 50
 const MOST_FILES = 2000
 
 export const textOf = (value: unknown): string =>
-  typeof value === 'object' || value === undefined ? '' : String(value)
+  (typeof value === 'object' && !(value instanceof Numeral)) || value === undefined ? '' : String(value)
 
 /** The keys of a JSON pointer, as it stands behind `#`. */
 export function pointerKeys(pointer: string): string[] {
@@ -82,7 +83,8 @@ export class References {
 
   #file(path: string): unknown {
     if (this.#files.has(path) || this.#files.size > MOST_FILES) return this.#files.get(path)
-    const data = this.#beside(path)?.data
+    const file = this.#beside(path)
+    const data = file && withNumerals(file)
     this.#files.set(path, data)
     const open = [data]
     while (open.length > 0) {

@@ -5,6 +5,8 @@
 
 import { sample } from 'openapi-sampler'
 import { isMap, listOf, mapOf, type RawMap } from '../../../../suite/notation/raw.ts'
+import { nthAfter, type Schemas } from './distinct.ts'
+import { Numeral } from './numerals.ts'
 import type { References } from './references.ts'
 
 const MOST_VALUES = 500
@@ -19,6 +21,8 @@ const DEEPEST_EXAMPLE = 16
 export interface Flat extends RawMap {
   readonly properties: RawMap
   readonly required: readonly unknown[]
+  /** Its `type` is only the first of several. */
+  readonly allowsMore: boolean
 }
 
 export interface Sample {
@@ -27,13 +31,14 @@ export interface Sample {
   readonly doubts: ReadonlySet<Doubt>
 }
 
-export type Doubt = 'madeUp' | 'pattern' | 'cut' | 'rounded'
+export type Doubt = 'madeUp' | 'pattern' | 'cut' | 'rounded' | 'alike'
 
 export function flatten(schema: unknown, references: References): Flat {
   const seen = new Set<RawMap>()
   const properties = new Map<string, unknown>()
   const required: unknown[] = []
   let keys: RawMap = {}
+  let allowsMore = false
   const merge = (written: unknown): void => {
     const one = references.follow(written)
     if (seen.has(one) || seen.size >= MOST_MERGED) return
@@ -44,6 +49,8 @@ export function flatten(schema: unknown, references: References): Flat {
     if (listOf(one.allOf).length > 1 && properties.size > 0) keys = { ...keys, example: undefined, examples: undefined }
     const chosen = choices.find((choice) => mapOf(choice).type !== 'null')
     if (chosen !== undefined) merge(chosen)
+    const types = [...listOf(one.type), ...choices.map((choice) => mapOf(choice).type)]
+    allowsMore ||= types.filter((type) => type !== 'null').length > 1
     for (const [name, property] of Object.entries(mapOf(one.properties))) {
       const before = properties.get(name)
       properties.set(name, before === undefined ? property : { allOf: [before, property] })
@@ -61,7 +68,7 @@ export function flatten(schema: unknown, references: References): Flat {
   merge(schema)
   const type = Array.isArray(keys.type) ? keys.type.find((one) => one !== 'null') : keys.type
   const implied = properties.size > 0 ? 'object' : keys.items === undefined ? undefined : 'array'
-  return { ...keys, type: type ?? implied, properties: Object.fromEntries(properties), required }
+  return { ...keys, type: type ?? implied, properties: Object.fromEntries(properties), required, allowsMore }
 }
 
 /** The property that tells servers which of the choices they are sent: by its mapping, else by the name of its schema. */
@@ -92,29 +99,55 @@ function givenBy(schema: Flat): unknown {
   )
 }
 
-/** A copy of bounded size: YAML's aliases can make an example endless. */
-export function bounded(value: unknown, doubts: Set<Doubt>): unknown {
+interface Typed {
+  readonly schema: Flat
+  readonly references: References
+}
+
+const isRounded = (value: unknown): boolean => Number.isInteger(value) && !Number.isSafeInteger(value)
+
+/** The schema of a field, or without one that of the items. */
+function innerOf(
+  { properties, additionalProperties, items }: Flat,
+  field: string | undefined,
+  references: References,
+): Flat {
+  if (field === undefined) return flatten(items, references)
+  return flatten(Object.hasOwn(properties, field) ? properties[field] : additionalProperties, references)
+}
+
+/** A copy of bounded size: YAML's aliases can make an example endless. It has texts where `typed` asks for them. */
+export function bounded(value: unknown, doubts: Set<Doubt>, typed?: Typed): unknown {
   let left = MOST_OF_EXAMPLE
-  const copy = (one: unknown, depth: number): unknown => {
+  const copy = (written: unknown, depth: number, schema: Flat | undefined): unknown => {
     left--
-    if (Number.isInteger(one) && !Number.isSafeInteger(one)) doubts.add('rounded')
+    const one = written instanceof Numeral ? written.value : written
+    // YAML makes a number of a text that has no quotes.
+    if (/^(number|boolean)$/.test(typeof one) && schema?.type === 'string' && !schema.allowsMore) {
+      if (!(written instanceof Numeral) && isRounded(one)) doubts.add('rounded')
+      return String(written)
+    }
+    if (isRounded(one)) doubts.add('rounded')
     if (typeof one !== 'object' || one === null) return typeof one === 'number' && !Number.isFinite(one) ? 0 : one
     const all = Object.entries(one)
+    const schemaOf = (key: string) =>
+      schema && typed && innerOf(schema, Array.isArray(one) ? undefined : key, typed.references)
     const kept =
       depth < DEEPEST_EXAMPLE
-        ? all.flatMap(([key, inner]) => (left > 0 ? [[key, copy(inner, depth + 1)] as const] : []))
+        ? all.flatMap(([key, inner]) => (left > 0 ? [[key, copy(inner, depth + 1, schemaOf(key))] as const] : []))
         : []
     if (kept.length < all.length) doubts.add('cut')
     return Array.isArray(one) ? kept.map(([, inner]) => inner) : Object.fromEntries(kept)
   }
-  return copy(value, 0)
+  return copy(value, 0, typed?.schema)
 }
 
 /** A value to send: the example, or else one that the schema allows. The same each time. */
 export function sampleOf(media: RawMap, references: References): Sample {
   const doubts = new Set<Doubt>()
   const example = exampleOf(media, references)
-  if (example !== undefined) return { value: bounded(example, doubts), doubts }
+  const typed = { schema: flatten(media.schema, references), references }
+  if (example !== undefined) return { value: bounded(example, doubts, typed), doubts }
   return { value: bounded(sample(prune(media.schema, references, doubts), { quiet: true }), doubts), doubts }
 }
 
@@ -135,10 +168,7 @@ function prune(root: unknown, references: References, doubts: Set<Doubt>): RawMa
     const xml = Object.entries(mapOf(schema.xml)).filter(([, value]) => typeof value !== 'object')
     const named = xml.length > 0 ? { xml: Object.fromEntries(xml) } : {}
     const given = givenBy(schema)
-    // YAML makes a number of a text that has no quotes.
-    if (schema.type === 'string' && typeof given === 'number')
-      return { ...named, example: String(bounded(given, doubts)) }
-    if (given !== undefined) return { ...named, example: bounded(given, doubts) }
+    if (given !== undefined) return { ...named, example: bounded(given, doubts, { schema, references }) }
     if (schema.type !== 'object' && schema.type !== 'array') return { ...named, ...leaf(schema, doubts) }
     const self = references.follow(written)
     if (above.includes(self)) return { ...named, type: schema.type }
@@ -159,7 +189,9 @@ function prune(root: unknown, references: References, doubts: Set<Doubt>): RawMa
       : Array.from({ length: Math.min(length, MOST_ITEMS) }, () => schema.items)
     if (schema.maxItems === 0 || above.includes(references.follow(each[0]))) return {}
     const made = each.slice(0, MOST_ITEMS).map((one) => cut(one, flatten(one, references)))
-    return { items: made.length === 1 ? made[0] : made }
+    if (made.length === 1) return { items: made[0] }
+    const mustDiffer = schema.uniqueItems === true && !Array.isArray(schema.prefixItems)
+    return { items: mustDiffer ? distinct(made, flatten(schema.items, references), references, doubts) : made }
   }
   // What is optional is sent where it has an example; all of it where the body would else be empty.
   const properties = (schema: Flat): RawMap => {
@@ -182,6 +214,23 @@ function prune(root: unknown, references: References, doubts: Set<Doubt>): RawMa
     return { properties: Object.fromEntries(kept) }
   }
   return cut(root, flatten(root, references))
+}
+
+/** Items that were made alike, each behind the first with a value of its own. */
+function distinct(made: readonly RawMap[], item: Flat, references: References, doubts: Set<Doubt>): RawMap[] {
+  const schemas: Schemas<Flat> = {
+    inner: (schema, field) => innerOf(schema, field, references),
+    choices: (schema) =>
+      listOf(schema.enum)
+        .slice(0, MOST_ITEMS + 1)
+        .map((one) => bounded(one, doubts, { schema, references })),
+  }
+  const first = sample(made[0]!, { quiet: true })
+  const values = made.map((_, nth) => (nth === 0 ? first : nthAfter(first, nth, item, schemas)))
+  if (item.enum === undefined) doubts.add('madeUp')
+  if (item.pattern !== undefined) doubts.add('pattern')
+  if (new Set(values.map((one) => JSON.stringify(one))).size < values.length) doubts.add('alike')
+  return made.map((one, nth) => (nth === 0 ? one : { ...one, example: values[nth] }))
 }
 
 function leaf(schema: Flat, doubts: Set<Doubt>): RawMap {

@@ -6,7 +6,8 @@ import type { Remarks } from '../../common/remarks.ts'
 import { isSecret, isSecretParameter, replaceFields } from '../../common/secrets.ts'
 import { expressionsIn } from '../journey/expressions.ts'
 import { fieldFor } from '../journey/ids.ts'
-import { needsOf, type Stop } from '../journey/journey.ts'
+import type { Stop } from '../journey/journey.ts'
+import { isMention, makersOf } from '../journey/mentions.ts'
 import { type Body, bodyOf, sent } from '../requests/bodies.ts'
 import { headersOf, inHeader, urlOf } from '../requests/requests.ts'
 import { type Access, accessOf, scopesOf } from '../requests/security.ts'
@@ -15,6 +16,7 @@ import type { Operation, Parameter } from '../specification/operations.ts'
 import { type References, valueAt } from '../specification/references.ts'
 import { type Doubt, exampleOf, type Sample, sampleOf } from '../specification/samples.ts'
 import { chooseServer, type Server } from '../specification/servers.ts'
+import { withMentions } from './mentioning.ts'
 import { renew } from './renewing.ts'
 import { extractedBy, Names, type Taken, take } from './taking.ts'
 
@@ -25,6 +27,7 @@ const DOUBTS: Readonly<Record<Doubt, string>> = {
   pattern: 'with a pattern that is not heeded',
   cut: 'cut short, being too large',
   rounded: 'rounded where a number has more than 15 digits',
+  alike: 'with items that are alike, though they have to differ',
 }
 const SECRET = /(passw(or)?d|passphrase|secret|api[-_]?key|(access|refresh|auth)[-_]?token)$|^token$/i
 
@@ -72,7 +75,8 @@ export class StepWriter {
     for (const name of access.unsent) notes.push(`the security scheme ${name} cannot be sent: give this step an auth`)
     const parameters = this.#parameters(stop, access, notes)
     const headers = { ...headersOf(operation, parameters, references.root.produces, notes), ...access.headers }
-    const body = this.#body(stop, parameters, notes)
+    const mentioned: Value[] = []
+    const body = this.#mentioning(stop, this.#body(stop, parameters, notes), mentioned, notes)
     const name = operation.id || operation.place.replace(/[{}]/g, (brace) => (brace === '{' ? ':' : ''))
     const sending = {
       references,
@@ -87,12 +91,10 @@ export class StepWriter {
 
     const held = this.#whyHeld(stop, parameters, elsewhere, body)
     const before = [...stop.sources.values()].map(({ from }) => this.taken.get(from)!)
-    const listed = [...before, ...parameters.values()].findLast((one) => one.listed)?.listed
-    const when = held
-      ? `{{env.${SWITCH}}} == yes`
-      : stop.effect === 'reads'
-        ? listed && `{{${listed}}}`
-        : this.#ifMade(stop)
+    const listed = [...before, ...mentioned, ...parameters.values()].findLast((one) => one.listed)?.listed
+    // Not the value alone, for which an id of 0 would be none.
+    const ifListed = listed && `{{${listed}}} != null`
+    const when = held ? `{{env.${SWITCH}}} == yes` : (stop.effect !== 'reads' && this.#ifMade(stop)) || ifListed
     const step: Written = { name, ...(when && { when }), http, ...expectOf(stop) }
     if (stop.effect === 'makes' && !this.#isDeleted(stop))
       notes.unshift('LEAVES BEHIND what it makes, in each iteration: no step deletes it')
@@ -126,8 +128,7 @@ export class StepWriter {
 
   /** A refusal may name a thing that was there before, as a 409 does: nothing is done to that. */
   #ifMade(stop: Stop): string | undefined {
-    const makers = [...needsOf(stop)].filter((one) => one !== stop && one.effect === 'makes')
-    const [maker] = makers.sort((a, b) => needsOf(b).size - needsOf(a).size)
+    const [maker] = makersOf(stop)
     if (maker === undefined) return undefined
     const name = extractedBy(this.taken.get(maker)!.step, 'status', () => this.#names.of(maker, 'made'))
     return `{{${name}}} ${maker.operation.answers.has('201') ? '== 201' : '< 300'}`
@@ -220,6 +221,19 @@ export class StepWriter {
     return new Filled(
       ...marked.split('\uFDD0').flatMap((part, index) => (index % 2 ? this.#secret(part, notes).parts : part)),
     )
+  }
+
+  /** @param mentioned gets the ids that were filled in */
+  #mentioning(stop: Stop, body: Body | undefined, mentioned: Value[], notes: string[]): Body | undefined {
+    const fields = [...stop.sources.keys()].filter(isMention)
+    if (body === undefined || fields.length === 0) return body
+    const value = withMentions(body.value, body.kind, (name) => {
+      const field = fields.find((one) => one.name === name)
+      const taken = field && this.#take(stop, field, notes)
+      if (taken) mentioned.push(taken)
+      return taken?.value
+    })
+    return { ...body, value }
   }
 
   #body(stop: Stop, parameters: ReadonlyMap<Parameter, Value>, notes: string[]): Body | undefined {

@@ -1,7 +1,7 @@
 /** Values that a step takes from earlier ones, and whether they name what the journey has made itself. */
 
 import type { Written } from '../../common/importer.ts'
-import { collectionOf, collectionsIn } from '../journey/effects.ts'
+import { collectionOf, collectionsIn, singularOf } from '../journey/effects.ts'
 import { type Expression, evaluated, jsonPath } from '../journey/expressions.ts'
 import { fieldFor, linkedInAnswer } from '../journey/ids.ts'
 import type { Source, Stop } from '../journey/journey.ts'
@@ -43,7 +43,7 @@ export class Names {
       collectionOf(operation)
         .split('/')
         .findLast((word) => /^[A-Za-z]/.test(word)) ?? 'thing'
-    const thing = noun.replace(/ies$/, 'y').replace(/(?<![su])s$/, '')
+    const thing = singularOf(noun)
     const words =
       (field.toLowerCase().startsWith(thing.toLowerCase()) ? field : `${thing} ${field}`).match(/[A-Za-z\d]+/g) ?? []
     const name = words

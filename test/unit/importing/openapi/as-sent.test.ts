@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
-import { imported } from './support/imported.ts'
+import { foreignFile } from '../../../../src/reading/importing/import-suite.ts'
+import { imported } from '../support/imported.ts'
 
 function of(item: object, schemas: object = {}) {
   const file = {
@@ -61,6 +62,43 @@ describe('an operation of OpenAPI, as it is to be sent', () => {
       '/owners/{name}': { get: { operationId: 'owner' } },
     }
     const [, one, owner] = imported('api.json', { openapi: '3.1.0', paths }).suite.scenarios[0].steps[0].steps
-    assert.deepEqual([one.when, owner.when], ['{{aId}}', '{{aId}}'])
+    assert.deepEqual([one.when, owner.when], ['{{aId}} != null', '{{aId}} != null'])
+  })
+
+  it('sends a text that YAML reads as a number as it is written, also from a file beside it', () => {
+    const file = `openapi: 3.1.0
+paths:
+  /a/{zip}:
+    post:
+      parameters:
+        - { name: zip, in: path, example: 01234, schema: { type: string } }
+        - { name: v, in: query, required: true, schema: { $ref: version.yaml } }
+      requestBody:
+        content:
+          application/json:
+            schema:
+              properties:
+                price: { type: number, example: 1.10 }
+                either: { type: [string, number], example: 1.10 }
+                long: { type: string, default: 1234567890123456789 }
+                codes: { type: array, items: { type: string }, example: [007, 1e3, true] }
+                examples: { type: number, minimum: 2.0 }`
+    const beside = (path: string) => foreignFile(path, '{ type: string, enum: [1.0, 1.10] }')
+    const { http } = imported('api.yaml', file, { beside }).suite.scenarios[0].steps[0].steps[0]
+    const json = { price: 1.1, either: 1.1, long: '1234567890123456789', codes: ['007', '1e3', 'true'], examples: 2 }
+    assert.deepEqual([http.url, http.json], ['/a/01234?v=1.0', json])
+  })
+
+  it('makes items differ that have to, within their schema, or tells that it cannot', () => {
+    const listOf = (items: object) => of(posting({ schema: { items, uniqueItems: true, minItems: 3 } }))
+    const cases = [
+      [{ type: 'string', maxLength: 3 }, ['str', 'st2', 'st3']],
+      [{ enum: ['a', 'b', 'c'], default: 'b' }, ['b', 'a', 'c']],
+      [{ type: 'integer', example: 5, multipleOf: 5, maximum: 10 }, [5, 10, 0]],
+      [{ format: 'date', example: '2024-02-28' }, ['2024-02-28', '2024-02-29', '2024-03-01']],
+      [{ properties: { a: { const: 1 }, b: { type: 'integer' } } }, [1, 2, 3].map((b) => ({ a: 1, b }))],
+    ] as const
+    for (const [items, sent] of cases) assert.deepEqual(listOf(items).http.json, sent)
+    assert.match(listOf({ type: 'boolean' }).comments.join(), /alike/)
   })
 })

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
-import { VajraError } from '../../../src/base/errors.ts'
-import { foreignFile, importSuite } from '../../../src/reading/importing/import-suite.ts'
-import { imported } from './support/imported.ts'
+import { VajraError } from '../../../../src/base/errors.ts'
+import { foreignFile, importSuite } from '../../../../src/reading/importing/import-suite.ts'
+import { imported } from '../support/imported.ts'
 
 const HELD = '{{env.CHANGE_EXISTING}} == yes'
 const json = (schema: object, more = {}) => ({ content: { 'application/json': { schema, ...more } } })
