@@ -10,6 +10,8 @@ import { TOKEN_PATH } from './replay-server.ts'
 
 const ORIGINS = /https?:\/\/[\w.:[\]-]+/g
 const ADDRESS = /^((?:[A-Z]+ )?)https?:\/\/[^/?#]+/
+/** For variables that cannot be any word. */
+const BY_ENDING = Object.entries({ METHOD: 'GET', TIMEOUT: '5000' })
 
 export interface Pointed {
   /** As JSON. */
@@ -50,7 +52,9 @@ export function pointedAt(origin: string, imported: Imported, isThere: (path: st
 
   const standIns = standInsFor(suite, (path) => files.has(path) || isThere(path))
   const valueFor = (name: string) =>
-    addressed.has(name) || name.endsWith('URL') ? origin : name.endsWith('METHOD') ? 'GET' : MADE_UP
+    addressed.has(name) || name.endsWith('URL')
+      ? origin
+      : (BY_ENDING.find(([end]) => name.endsWith(end))?.[1] ?? MADE_UP)
   return {
     suite: JSON.stringify(suite),
     files: new Map(
