@@ -73,7 +73,14 @@ describe('the overview of a run that goes on', () => {
       put(bootId, from, to)
       await next(run)
     }
-    const { timeline: _, digest: __, coverage, ...whole } = await makeReport(store, { ...run, settled: false })
+    // What stands out is looked for once, in the end.
+    const {
+      timeline: _,
+      digest: __,
+      standsOut: ___,
+      coverage,
+      ...whole
+    } = await makeReport(store, { ...run, settled: false })
     assert.equal(whole.totals.sent, 82)
     assert.deepEqual((await next(run)).report, { ...whole, coverage: { ...coverage, windowsExpected: 82 } })
   })
