@@ -6,6 +6,7 @@ import type { Verdict } from '../../metrics/documents/overview-document.ts'
 import type { ReportHead, ThresholdResult, Totals } from '../../metrics/documents/report-document.ts'
 import { parseMetricSelector } from '../../metrics/thresholds/threshold-selector.ts'
 import { formatCount, formatPercent, formatRunTime } from '../../suite/notation/format.ts'
+import { holdBrief } from '../terminal/steering/hold-words.ts'
 import { toldSteering } from '../terminal/steering/told.ts'
 import { codeFailures, codeNotes } from '../terminal/summary/code-notes.ts'
 import { saturationTexts } from '../terminal/summary/generator.ts'
@@ -106,7 +107,7 @@ function steeringOf(report: ReportHead, final: boolean): Finding[] {
   return [
     {
       colour,
-      brief: sentence.split(';')[0]!,
+      brief: report.hold === undefined ? sentence.split(';')[0]! : holdBrief(report.hold),
       texts: [sentence, ...notes, ...(report.limit ? [OF_ALL_RATES] : [])].map(capital),
     },
   ]

@@ -11,7 +11,7 @@ const search = (target: Answering, find: object = {}, others: Partial<Play> = {}
   play({ load: { find: { until: UNTIL, ...find } }, target, ...others }).report.limit!
 
 function queueOf(limit: number, baseMs = 0): Answering {
-  const queue = TARGETS.queue(() => limit, seededRandom(1))
+  const queue = TARGETS.queue(() => limit)
   return (now) => ({ afterMs: baseMs + queue(now).afterMs, ok: true })
 }
 
@@ -45,7 +45,7 @@ describe('the search for a limit, of an awkward target', () => {
 
   it('counts requests that are never answered, and against the rate that lost them', () => {
     for (const known of [45, 60, 75]) {
-      const [random, limiter] = [seededRandom(known), TARGETS.limiter(() => known, seededRandom(1))]
+      const [random, limiter] = [seededRandom(known), TARGETS.limiter(() => known)]
       const limit = search((now) =>
         limiter(now).ok ? { afterMs: 20 + 100 * random(), ok: true } : { afterMs: 30_000, ok: false },
       )

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { LIMITS } from '../../../src/base/limits.ts'
 import { seededRandom } from '../../../src/base/random.ts'
 import type { HoldReport } from '../../../src/metrics/documents/steering-document.ts'
-import { holdNotes, holdSentence, isHeld } from '../../../src/outputs/terminal/steering/hold-words.ts'
+import { holdBrief, holdNotes, holdSentence, isHeld } from '../../../src/outputs/terminal/steering/hold-words.ts'
 import { type Answering, TARGET_NAMES, TARGETS } from '../../support/limited-targets.ts'
 import { play } from './played-run.ts'
 
@@ -67,6 +67,7 @@ describe('a value that is held', function () {
       /^p\(95\) at 200ms was not reached: .*; failures ruled the rate: 5% is their bound/,
     )
     assert.match(holdNotes(hold)[0]!, /^failed was within a tenth of 5% for /)
+    assert.equal(holdBrief(hold), 'p(95) at 200ms was not reached')
   })
 
   it('keeps a queue short where only a share is held, and says so', () => {

@@ -11,10 +11,7 @@ import { figureName, rangeText } from './limit-words.ts'
 export function holdSentence(hold: HoldReport): string {
   const { rate, reachedAt } = hold
   const conditions = hold.conditions.filter(({ implied, observed }) => !implied || (observed ?? 0) > 0)
-  const asked = conditions
-    .filter(({ implied }) => !implied)
-    .map(({ text }) => text)
-    .join(', ')
+  const asked = askedOf(hold)
   if (rate === null) return `${asked}: nothing is measured`
   const figures = conditions
     .map(
@@ -27,6 +24,16 @@ export function holdSentence(hold: HoldReport): string {
   const outcome = isHeld(hold) ? '' : ` was not ${bound === undefined ? 'held' : 'reached'}`
   const rates = `${formatRate(rate.mean)} on average ${rangeText(rate.min, rate.max)}`
   return `${asked}${outcome}: from ${formatRunTime(reachedAt)} on ${figures}, with ${rates}${why}`
+}
+
+/** For a headline. */
+export function holdBrief(hold: HoldReport): string {
+  const isReached = hold.reachedAt !== null && rulingBound(hold) === undefined
+  return `${askedOf(hold)} was ${isHeld(hold) ? 'held' : isReached ? 'not held' : 'not reached'}`
+}
+
+function askedOf({ conditions }: HoldReport): string {
+  return conditions.flatMap(({ implied, text }) => (implied ? [] : text)).join(', ')
 }
 
 /** Figures may be so far from their values, over all the time. */
